@@ -124,6 +124,11 @@ UPDATE tiny SET rs = ARRAY[1, 1e-50]
 UPDATE tiny SET rs = ARRAY[d]
 INSERT INTO tiny (rs) SELECT ARRAY[d] FROM tiny
 ALTER TABLE tiny ALTER d TYPE real
+UPDATE tiny SET rs = ARRAY[1 + 1e-50], d = 0.1234567890123
+ALTER TABLE tiny ALTER d TYPE float
+ALTER TABLE tiny ALTER d TYPE float(53)
+ALTER TABLE tiny ADD e float DEFAULT '1e-50'
+SELECT d::text, rs[1], e::text FROM tiny
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

@@ -3,12 +3,14 @@ package dev.weir.server.cluster;
 import static dev.weir.server.cluster.TestingPostgresGateway.run;
 import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlDialect;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +182,7 @@ class PostgresWarningsIT {
     for (String sql :
         List.of(
             "SELECT d::numeric FROM doses WHERE id = %d",
+            "SELECT d::float8::numeric FROM doses WHERE id = %d",
             "SELECT sum(w::numeric) FROM doses WHERE id = %d",
             "SELECT s::numeric FROM doses WHERE id = %d",
             "SELECT (j -> 'a')::numeric FROM doses WHERE id = %d",
@@ -202,6 +205,10 @@ class PostgresWarningsIT {
             "INSERT INTO amounts VALUES (1, 1), (%s, 1)",
             "INSERT INTO amounts (n) VALUES ('%s')",
             "INSERT INTO amounts (n) VALUES ('%s'::numeric)",
+            "INSERT INTO amounts (n) VALUES (('%s'::numeric))",
+            "INSERT INTO amounts (n) VALUES (CAST(%s AS decimal))",
+            "CREATE OR REPLACE TABLE shares (n numeric DEFAULT %s)",
+            "ALTER TABLE shares ALTER n SET DEFAULT %s",
             "INSERT INTO amounts (n) SELECT %s",
             "UPDATE amounts SET n = %s",
             "UPDATE amounts SET a = ARRAY[1, %s]",
@@ -222,11 +229,39 @@ class PostgresWarningsIT {
     for (String sql :
         List.of(
             "SELECT round(d::numeric, 2), trunc(w::numeric, 4), round(s::numeric, 18) FROM doses",
+            "SELECT cardinality(array_agg(i / 4.0::float8)::numeric[]) FROM generate_series(1, 200000) i",
             "SELECT w::numeric(38, 18), d::numeric(9, 2), (d + 1)::numeric FROM doses",
             "INSERT INTO amounts VALUES (1e-19::numeric(38, 18), 1e-19)")) {
       assertThat(warning(sql)).as(sql).isEmpty();
     }
     assertThat(warning(weir, "INSERT INTO amounts (n) SELECT w FROM doses")).isEmpty();
+  }
+
+  @Test
+  void shouldCheckTheValuesOfAMergedInsert() throws SQLException {
+    run(postgres, "CREATE TABLE samples (n numeric, r real)");
+    BigDecimal third = new BigDecimal("0.3333333333333333333333333333");
+
+    assertThat(insertAll("n", BigDecimal.ONE, 0.5, 1234567.1)).isEmpty();
+    assertThat(insertAll("n", third, third)).contains("converted to numeric");
+    assertThat(insertAll("n", BigDecimal.ONE, third)).contains("converted to numeric");
+    assertThat(insertAll("n", 1e-30, 1e-31)).contains("converted to numeric");
+    assertThat(insertAll("r", 0.5, 1e-30, 0.0)).isEmpty();
+    assertThatThrownBy(() -> insertAll("r", 0.5, 1e-50)).hasMessageContaining("out of range");
+    assertThatThrownBy(() -> insertAll("r", 1e-51, 1e-50)).hasMessageContaining("out of range");
+    assertThat(run(postgres, "SELECT count(r), max(n)::text FROM samples")).endsWith("3|1234567.1");
+  }
+
+  private static String insertAll(String column, Object... values) throws SQLException {
+    try (PreparedStatement insert =
+        postgres.prepareStatement("INSERT INTO samples (" + column + ") VALUES (?)")) {
+      for (Object value : values) {
+        insert.setObject(1, value);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+      return insert.getWarnings() == null ? "" : insert.getWarnings().getMessage();
+    }
   }
 
   @Test
@@ -409,21 +444,28 @@ class PostgresWarningsIT {
 
   @Test
   void shouldWarnOfTheParametersOfABatch() throws Exception {
-    run(weir, "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL)");
+    run(weir, "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL, n DECIMAL(38, 18))");
     Path rows = folder.resolve("rows.parquet");
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
-      run(duck, "COPY (SELECT 'x' AS s, 0.1 AS d, 0.1::REAL AS r) TO '" + rows + "'");
+      run(
+          duck,
+          "COPY (SELECT 'x' AS s, 0.1 AS d, 0.1::REAL AS r, 1e-50 AS tiny) TO '" + rows + "'");
     }
 
-    assertThat(batchWarnings("fit = $1", rows)).contains("its labels");
-    assertThat(batchWarnings("r > $2", rows)).contains("single precision");
-    assertThat(batchWarnings("fit::text = $1 AND r > $3", rows)).isEmpty();
+    String delete = "DELETE FROM socks WHERE ";
+    assertThat(batchWarnings(delete + "fit = $1", rows)).contains("its labels");
+    assertThat(batchWarnings(delete + "r > $2", rows)).contains("single precision");
+    assertThat(batchWarnings(delete + "fit::text = $1 AND r > $3", rows)).isEmpty();
+    assertThat(batchWarnings("INSERT INTO socks (n, r) VALUES ($2, $2)", rows)).isEmpty();
+    assertThat(batchWarnings("INSERT INTO socks (n) VALUES ($4)", rows)).contains("to numeric");
+    assertThatThrownBy(() -> batchWarnings("INSERT INTO socks (r) VALUES ($4)", rows))
+        .hasMessageContaining("underflow");
   }
 
-  private static String batchWarnings(String condition, Path rows) throws Exception {
+  private static String batchWarnings(String sql, Path rows) throws Exception {
     String file = cluster.uploads().store(ADMIN, "rows", to -> Files.copy(rows, to)).reference();
     QueryRequest request =
-        QueryRequest.of(ADMIN, "DELETE FROM socks WHERE " + condition, Origin.POSTGRES);
+        QueryRequest.of(ADMIN, sql, Origin.POSTGRES).withDialect(SqlDialect.POSTGRESQL);
     return String.join(" ", cluster.sql().run(request.withParameterRows(file)).status().warnings());
   }
 

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.postgres.AssignedConstants;
 import dev.weir.engine.analyzer.postgres.Assignments;
 import dev.weir.engine.analyzer.postgres.LockingClause;
 import dev.weir.engine.analyzer.postgres.StatementTranslator;
@@ -68,7 +69,10 @@ final class DialectTranslator {
     if (isNative(request, trino)) {
       return action.apply(request);
     }
-    EditedText typed = Assignments.cast(request.sql(), request.parameters(), catalog, warnings);
+    AssignedConstants constants =
+        new AssignedConstants(
+            request.parameterRows() == null ? request.parameters() : null, warnings);
+    EditedText typed = Assignments.cast(request.sql(), catalog, constants);
     if (typed.text().equals(request.sql())) {
       return apply(request, trino, action);
     }

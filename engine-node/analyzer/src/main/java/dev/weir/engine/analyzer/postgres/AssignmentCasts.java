@@ -29,18 +29,8 @@ final class AssignmentCasts {
   private static final Pattern EXACT =
       Pattern.compile("(?i)[-+]?\\s*[\\d.]+(e-\\d+)?|'?-?[$\\w.]+'?::(numeric|decimal)[(\\d, )]*");
 
-  /** A number, a quoted number or a parameter, with a cast that retains its digits or without. */
-  private static final Pattern CONSTANT =
-      Pattern.compile(
-          "(?i)[-+(\\s]*+(?:'\\s*+[-+]?+)?+(?:[\\d.]++(?:e[-+]?+\\d++)?+|\\$\\d++|\\?)['\\s)]*+(?:::(?:numeric|decimal|float8?+|double precision))?+");
-
-  /** The type's name in the catalog, and as ALTER TABLE writes it. */
-  private static final Pattern UNBOUNDED =
-      Pattern.compile("(?i)DECIMAL\\(38,18\\)|numeric|decimal");
-
   private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
 
-  private static final List<String> IN_ARRAY = List.of("ARRAY", "NULL");
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
   private AssignmentCasts() {}
@@ -113,7 +103,7 @@ final class AssignmentCasts {
 
   /** Returns whether a column has the type that stands for a numeric without a precision. */
   static boolean isUnbounded(@Nullable TypeName type) {
-    return type != null && UNBOUNDED.matcher(type.name()).matches();
+    return type != null && type.name().equals("DECIMAL(38,18)");
   }
 
   /** Returns the type of an array's elements, and any other type itself. */
@@ -121,38 +111,26 @@ final class AssignmentCasts {
     return type != null && type.isList() ? findElement(type.member(0)) : type;
   }
 
-  /** Returns whether a value is a number or a parameter. */
-  static boolean isConstant(SqlSlice value) {
-    return CONSTANT.matcher(value.text()).matches();
-  }
-
   /**
-   * Returns whether a value is an array that has no other elements than literals and parameters.
+   * Returns the type to which a computed value must be cast for its target; null if none. DuckDB
+   * would store the float 1234567.1 in a decimal as 1234567.10000000007929856, and 1e-50 in a real
+   * as 0.
+   *
+   * @param checked whether {@link AssignedConstants} has checked the value's decimal places
    */
-  static boolean isConstantArray(SqlSlice value) {
-    return isArray(value)
-        && value.tokens().stream().noneMatch(token -> token.isName() && !token.isWordIn(IN_ARRAY));
-  }
-
-  private static boolean isArray(SqlSlice value) {
-    return value.text().regionMatches(true, 0, "ARRAY", 0, "ARRAY".length());
-  }
-
-  /**
-   * Returns whether a computed value needs a cast to the type of its target. DuckDB would store the
-   * float 1234567.1 in a decimal as 1234567.10000000007929856, and 1e-50 in a real as 0.
-   */
-  static boolean needsCast(SqlSlice value, TypeName target) {
+  static @Nullable String findCast(SqlSlice value, TypeName target, boolean checked) {
     if (isDecimal(target)) {
       String text = FragmentRewriter.unwrap(value.tokens()).text();
-      return !EXACT.matcher(text).matches() || mayLosePlaces(text, target);
+      return EXACT.matcher(text).matches() && !mayLosePlaces(text, target)
+          ? null
+          : checked ? target.name() : nameOf(target);
     }
     TypeName element = findElement(target);
     return isText(target)
-        || (isInteger(target) && isScientific(value.text()))
-        || ((isReal(element) || isUnbounded(element))
-            && !isConstant(value)
-            && !isConstantArray(value));
+            || (isInteger(target) && isScientific(value.text()))
+            || (!checked && (isReal(element) || isUnbounded(element)))
+        ? nameOf(target)
+        : null;
   }
 
   /** Returns whether a column of any type {@link #needsCast(String, TypeName) needs a cast}. */

@@ -20,10 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,34 +43,26 @@ public final class Assignments {
       List.of("FROM", "WHERE", "GROUP", "ORDER", "LIMIT");
 
   private final Catalog catalog;
-  private final List<@Nullable Object> parameters;
-  private final Consumer<String> warnings;
+  private final AssignedConstants constants;
   private final List<Edit> edits = new ArrayList<>();
   private final List<TypeName> byPosition = new ArrayList<>();
   private final Map<String, TypeName> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private boolean loaded;
 
-  private Assignments(
-      Catalog catalog, List<@Nullable Object> parameters, Consumer<String> warnings) {
+  private Assignments(Catalog catalog, AssignedConstants constants) {
     this.catalog = catalog;
-    this.parameters = parameters;
-    this.warnings = warnings;
+    this.constants = constants;
   }
 
-  /**
-   * Returns the statement with the casts, still in PostgreSQL's dialect.
-   *
-   * @param warnings receives a warning for each constant that its column rounds
-   */
-  public static EditedText cast(
-      String sql, List<@Nullable Object> parameters, Catalog catalog, Consumer<String> warnings) {
-    Assignments assignments = new Assignments(catalog, parameters, warnings);
+  /** Returns the statement with the casts, still in PostgreSQL's dialect. */
+  public static EditedText cast(String sql, Catalog catalog, AssignedConstants constants) {
+    Assignments assignments = new Assignments(catalog, constants);
     List<StatementPart> parts = new ArrayList<>();
     Command command = CommandParser.parse(sql, parts::add).orElse(null);
     switch (command instanceof TableCommand.AlterIfExists alter ? alter.change() : command) {
       case DataCommand change -> assignments.castValues(change);
       case ColumnCommand.SetType change when change.using() == null ->
-          assignments.castStoredValues(change, parts.getLast());
+          assignments.castStoredValues(change.column(), sql, parts.getLast());
       case TableCommand.CreateTable _, ColumnCommand _ -> assignments.castDefaults(sql, parts);
       case null, default -> {}
     }
@@ -204,7 +194,7 @@ public final class Assignments {
   }
 
   private void castSelectedString(SqlSlice item, @Nullable TypeName type) {
-    checkConstants(item, () -> type);
+    constants.check(item.tokens(), item.parameters(), () -> type);
     castString(item.text(), item.offset(), type);
   }
 
@@ -226,56 +216,37 @@ public final class Assignments {
   }
 
   private void castValue(SqlSlice value, Supplier<@Nullable TypeName> type) {
-    checkConstants(value, type);
+    TokenSpan tokens = value.tokens();
+    Supplier<@Nullable TypeName> target =
+        () -> {
+          loadColumns();
+          return type.get();
+        };
+    constants.check(tokens, value.parameters(), target);
     if (findString(value.text()) != null) {
-      loadColumns();
-      castString(value.text(), value.offset(), type.get());
+      castString(value.text(), value.offset(), target.get());
     } else if (AssignmentCasts.isComputed(value)) {
       if (AssignmentCasts.isScientific(value.text())) {
         // Rows of plain literals are not rewritten, so no later step checks this one.
-        FloatRange.DOUBLE.requireInside(FragmentRewriter.unwrap(value.tokens()).compact());
+        FloatRange.DOUBLE.requireInside(FragmentRewriter.unwrap(tokens).compact());
       }
-      loadColumns();
-      TypeName target = type.get();
-      if (target != null && AssignmentCasts.needsCast(value, target)) {
-        enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");
+      if (target.get() instanceof TypeName column
+          && AssignmentCasts.findCast(value, column, constants.isConstant(tokens))
+              instanceof String cast) {
+        enclose(value, "(", ")::" + cast + " ");
       }
+    } else if (constants.isBatch() && !value.parameters().isEmpty()) {
+      checkBatchParameter(value, target.get());
     }
   }
 
-  /** Checks numbers and parameters here, because a macro would slow down a large INSERT. */
-  private void checkConstants(SqlSlice value, Supplier<@Nullable TypeName> type) {
-    if (!AssignmentCasts.isConstant(value) && !AssignmentCasts.isConstantArray(value)) {
-      return;
-    }
-    // A number that is too small for a real also has more than 18 decimal places.
-    List<Object> fine = listConstants(value).filter(NumericPlaces::changes).toList();
-    if (fine.isEmpty()) {
-      return;
-    }
-    loadColumns();
-    TypeName target = AssignmentCasts.findElement(type.get());
-    if (AssignmentCasts.isUnbounded(target)) {
-      warnings.accept(Rounding.CONVERSION.warning());
+  /** A cast of a parameter has no check, but in a batch the parameter becomes a column. */
+  private void checkBatchParameter(SqlSlice value, @Nullable TypeName target) {
+    if (AssignmentCasts.isUnbounded(AssignmentCasts.findElement(target))) {
+      enclose(value, "pg_op_watched(", ", " + NumericPlaces.ALL + ")");
     } else if (AssignmentCasts.isReal(target)) {
-      fine.forEach(number -> FloatRange.REAL.requireInside(number.toString()));
+      enclose(value, "pg_op_to_float(", ", NULL::real)");
     }
-  }
-
-  private Stream<Object> listConstants(SqlSlice value) {
-    return Stream.concat(
-        value.tokens().stream()
-            .filter(token -> token.kind() == Token.Kind.NUMBER || token.kind() == Token.Kind.STRING)
-            .map(Token::value),
-        value.parameters().stream()
-            .filter(parameter -> parameter.index() < parameters.size())
-            .flatMap(parameter -> flatten(parameters.get(parameter.index()))));
-  }
-
-  private static Stream<Object> flatten(@Nullable Object value) {
-    return value instanceof List<?> elements
-        ? elements.stream().flatMap(Assignments::flatten)
-        : Stream.ofNullable(value);
   }
 
   private void enclose(SqlSlice slice, String before, String after) {
@@ -285,11 +256,14 @@ public final class Assignments {
   }
 
   /** Adds a USING clause only where a cast differs, because the clause forces a rewrite. */
-  private void castStoredValues(ColumnCommand.SetType change, StatementPart type) {
+  private void castStoredValues(String column, String sql, StatementPart type) {
     loadColumns();
-    TypeName before = byName.get(change.column());
-    if (before != null && !AssignmentCasts.convertsAlike(before, change.type())) {
-      String cast = SqlText.name(change.column()) + "::" + AssignmentCasts.nameOf(change.type());
+    TypeName before = byName.get(column);
+    // The untranslated type float would be a real.
+    TypeName after =
+        TypeName.parse(Types.rewriteDefinition(sql.substring(type.start(), type.end())));
+    if (before != null && !AssignmentCasts.convertsAlike(before, after)) {
+      String cast = SqlText.name(column) + "::" + AssignmentCasts.nameOf(after);
       edits.add(new Edit(type.end(), type.end(), " USING " + cast + " "));
     }
   }
@@ -301,16 +275,20 @@ public final class Assignments {
       String text = sql.substring(part.start(), part.end());
       TokenSpan before = TokenSpan.of(sql.substring(end, part.start()));
       end = part.end();
-      Token string = findString(text);
       if (part.kind() == StatementPart.Kind.TYPE) {
         declared = text;
-      } else if (string != null && before.is(before.size() - 2, "SET", "DEFAULT")) {
+      } else if (before.is(before.size() - 2, "SET", "DEFAULT")) {
         loadColumns();
-        castString(text, part.start(), byName.get(before.at(before.size() - 3).value()));
-      } else if (string != null && before.is(before.size() - 1, "DEFAULT")) {
-        castString(text, part.start(), TypeName.parse(declared));
+        castDefault(text, part.start(), byName.get(before.at(before.size() - 3).value()));
+      } else if (before.is(before.size() - 1, "DEFAULT")) {
+        castDefault(text, part.start(), TypeName.parseLenient(Types.rewriteDefinition(declared)));
       }
     }
+  }
+
+  private void castDefault(String value, int offset, @Nullable TypeName type) {
+    constants.check(TokenSpan.of(value), List.of(), () -> type);
+    castString(value, offset, type);
   }
 
   private void loadColumns() {

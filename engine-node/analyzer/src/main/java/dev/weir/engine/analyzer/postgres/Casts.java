@@ -3,9 +3,13 @@ package dev.weir.engine.analyzer.postgres;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites casts and typed literals. A cast of a parameter stays, so that its type is inferred. */
@@ -64,7 +68,7 @@ final class Casts {
       ArrayLiteral array = ArrayLiteral.parse(text);
       if (!array.isEmpty()) {
         Fragment list = array.toList(each -> scalar(Operand.string(each), scalar, false).sql());
-        if (isUnbounded(scalar) && !array.isNested() && NumericPlaces.changes(text)) {
+        if (isUnbounded(scalar) && NumericPlaces.changes(text)) {
           list = watched(list, NumericPlaces.ALL);
         }
         return Operand.of(
@@ -87,7 +91,7 @@ final class Casts {
     if (text == null && !value.kind().isUntyped()) {
       if (kind(name) == Kind.TEXT) {
         value = value.in("pg_op_texts", Kind.OTHER);
-      } else if (findRange(name) instanceof FloatRange range && value.kind() == Kind.UNKNOWN) {
+      } else if (findRange(name) instanceof FloatRange range) {
         value = range.checkArrayCast(value);
       } else if (isUnbounded(scalar)) {
         value = value.with(watched(value.sql(), NumericPlaces.ALL), Kind.OTHER);
@@ -205,11 +209,12 @@ final class Casts {
    * Returns the decimal places of a cast's operand that matter, which are fewer in {@code
    * round(x::numeric, 2)}; null if the statement itself rounds the operand to 18 places.
    */
-  private static @Nullable Integer findPlaces(Expr operand) {
+  private @Nullable Integer findPlaces(Expr operand) {
     if (!(operand.parent() instanceof Expr.Cast cast
         && cast.parent() instanceof Expr.Call call
         && call.name().matches("round|trunc")
-        && CallRules.isBuiltIn(call))) {
+        && CallRules.isBuiltIn(call)
+        && !mayBeGroupKey(cast))) {
       return NumericPlaces.ALL;
     }
     String places =
@@ -222,6 +227,17 @@ final class Casts {
     return places.matches("-?\\d\\d?")
         ? Math.clamp(Integer.parseInt(places), 0, NumericPlaces.ALL)
         : NumericPlaces.ALL;
+  }
+
+  /** A cast that a query groups by needs the same translation wherever it occurs. */
+  private boolean mayBeGroupKey(Expr.Cast cast) {
+    return Stream.<Node>iterate(cast, Objects::nonNull, Node::parent)
+        .flatMap(
+            node ->
+                node instanceof Query.Select select && select.grouping() != Query.Grouping.NONE
+                    ? Stream.concat(select.groupBy().stream(), select.items().stream())
+                    : Stream.empty())
+        .anyMatch(key -> key instanceof Expr.Cast other && isUnbounded(other.type()));
   }
 
   private static Fragment watched(Fragment value, int places) {
@@ -243,9 +259,14 @@ final class Casts {
       return value.sql().cast(Types.UNBOUNDED);
     }
     Kind from = value.kind();
-    boolean unchecked =
-        places == null || from == Kind.INTEGER || from == Kind.NULL || from == Kind.PARAMETER;
-    return (unchecked ? digits(value) : watched(digits(value), places)).cast(Types.UNBOUNDED);
+    if (places == null || from == Kind.INTEGER || from == Kind.NULL || from == Kind.PARAMETER) {
+      return digits(value).cast(Types.UNBOUNDED);
+    }
+    Fragment checked =
+        from == Kind.DOUBLE
+            ? Fragment.call("pg_op_watched_doubles", value.sql(), Fragment.integer(places))
+            : watched(digits(value), places);
+    return checked.cast(Types.UNBOUNDED);
   }
 
   private static Fragment interval(Operand value, Expr.TypeName type, Fragment plain) {

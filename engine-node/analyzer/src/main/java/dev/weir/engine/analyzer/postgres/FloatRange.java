@@ -61,10 +61,10 @@ enum FloatRange {
       requireInside(text);
     }
     Kind from = value.kind();
-    return from == Kind.UNKNOWN
-            || from == Kind.TEXT
-            || from == Kind.JSON
-            || (from == Kind.DOUBLE && this == REAL)
+    if (from == Kind.DOUBLE && this == REAL) {
+      return value.in("pg_op_to_float_doubles", from);
+    }
+    return from == Kind.UNKNOWN || from == Kind.TEXT || from == Kind.JSON
         ? Operand.guarded("pg_op_to_float", Kind.UNKNOWN, value, Operand.of(target()))
         : value;
   }

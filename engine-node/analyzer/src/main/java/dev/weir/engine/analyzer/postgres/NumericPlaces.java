@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,23 +21,17 @@ public final class NumericPlaces {
       Pattern.compile("(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
   private static final Pattern NONZERO = Pattern.compile("[0.]*+[1-9]");
 
+  /** The 15 digits of a larger float end within 18 decimal places. */
+  private static final double FLOAT_EXACT_MIN = 1e-4;
+
   /** Limits the time to parse a number, which is quadratic in its length. */
   private static final int LENGTH_MAX = 1_000;
 
   private NumericPlaces() {}
 
-  /** Returns whether the conversion changes a parameter's value. */
-  public static boolean changes(@Nullable Object parameter) {
-    return switch (parameter) {
-      case Double number ->
-          Math.abs(number) < 1e-4 && changes(String.format(Locale.ROOT, "%.14e", number), ALL);
-      case Float number ->
-          Math.abs(number) < 1e-4 && changes(String.format(Locale.ROOT, "%.5e", number), ALL);
-      case BigDecimal number -> changes(number.toString(), ALL);
-      case String text -> changes(text, ALL);
-      case List<?> elements -> elements.stream().anyMatch(NumericPlaces::changes);
-      case null, default -> false;
-    };
+  /** Returns whether the conversion changes a literal's text or a parameter's value. */
+  public static boolean changes(@Nullable Object value) {
+    return listChanged(value).findAny().isPresent();
   }
 
   /**
@@ -46,13 +40,30 @@ public final class NumericPlaces {
    * @param places to which the statement then rounds or truncates the number; 18 if it does not
    */
   public static boolean changes(String text, int places) {
-    Matcher number = NUMBER.matcher(text.replace("_", ""));
-    while (number.find()) {
-      if (NONZERO.matcher(number.group()).lookingAt() && changesNonzero(number.group(), places)) {
-        return true;
-      }
-    }
-    return false;
+    return listChanged(text, places).findAny().isPresent();
+  }
+
+  /** Lists the numbers of a value that the conversion changes, without their signs. */
+  static Stream<String> listChanged(@Nullable Object value) {
+    return switch (value) {
+      case Double number when Math.abs(number) < FLOAT_EXACT_MIN ->
+          listChanged(String.format(Locale.ROOT, "%.14e", number), ALL);
+      case Float number when Math.abs(number) < FLOAT_EXACT_MIN ->
+          listChanged(String.format(Locale.ROOT, "%.5e", number), ALL);
+      case BigDecimal number -> listChanged(number.toString(), ALL);
+      case String text -> listChanged(text, ALL);
+      case List<?> elements -> elements.stream().flatMap(NumericPlaces::listChanged);
+      case null, default -> Stream.of();
+    };
+  }
+
+  private static Stream<String> listChanged(String text, int places) {
+    return NUMBER
+        .matcher(text.replace("_", ""))
+        .results()
+        .filter(number -> number.end() - number.start() > ALL + 1 || number.start(2) >= 0)
+        .map(MatchResult::group)
+        .filter(number -> NONZERO.matcher(number).lookingAt() && changesNonzero(number, places));
   }
 
   private static boolean changesNonzero(String number, int places) {

@@ -64,8 +64,13 @@ CREATE MACRO pg_op_fits(written, type_pattern, x) AS
 CREATE MACRO pg_op_in_range(written, type_pattern, x) AS
   invoke(lambda _pg_value: CASE WHEN pg_op_fits(written, type_pattern, _pg_value) THEN _pg_value END, x);
 
+CREATE MACRO pg_op_checked_narrowing(x) AS CASE WHEN x <> 0 AND x::FLOAT = 0 THEN weir_require_nonzero(0, x, 1) ELSE x END;
+
+-- For a value that is known to be a double. It binds much faster than pg_op_to_float.
+CREATE MACRO pg_op_to_float_doubles(x) AS invoke(lambda _pg_x: pg_op_checked_narrowing(_pg_x), x);
+
 CREATE MACRO pg_op_float_input_as(tag STRUCT(written BOOL), x, target) AS pg_op_read_float(x, target),
-  (tag STRUCT(narrowed BOOL), x, target) AS CASE WHEN x <> 0 AND x::FLOAT = 0 THEN weir_require_nonzero(0, x, 1) ELSE x END,
+  (tag STRUCT(narrowed BOOL), x, target) AS pg_op_checked_narrowing(x),
   (tag, x, target) AS x;
 
 CREATE MACRO pg_op_float_input_kind(type_name, target) AS
@@ -85,6 +90,7 @@ CREATE MACRO pg_op_to_float(x, target) AS
 CREATE MACRO pg_op_read_floats(texts, target) AS list_transform(texts, lambda _pg_element: pg_op_read_float(_pg_element, target));
 
 CREATE MACRO pg_op_to_floats_as(tag STRUCT(list BOOL), x, target) AS pg_op_read_floats(x, target),
+  (tag STRUCT(narrowed BOOL), x, target) AS list_transform(x, lambda _pg_element: pg_op_checked_narrowing(_pg_element)),
   -- Checks the numbers in the text of an array with any number of dimensions.
   (tag STRUCT(nested BOOL), x, target) AS
     CASE WHEN len(pg_op_read_floats(regexp_extract_all(x::VARCHAR, '(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?'), target)) >= 0 THEN x END,
@@ -92,7 +98,8 @@ CREATE MACRO pg_op_to_floats_as(tag STRUCT(list BOOL), x, target) AS pg_op_read_
 
 CREATE MACRO pg_op_floats_kind(type_name, target) AS
   CASE
-    WHEN type_name = 'VARCHAR[]' THEN 'list'
+    WHEN regexp_matches(type_name, '^VARCHAR\[\d*\]$') THEN 'list'
+    WHEN regexp_matches(type_name, '^DOUBLE\[\d*\]$') AND typeof(target) = 'FLOAT' THEN 'narrowed'
     WHEN type_name LIKE 'VARCHAR[%' OR (type_name LIKE 'DOUBLE[%' AND typeof(target) = 'FLOAT') THEN 'nested'
     ELSE 'other' END;
 

@@ -250,11 +250,25 @@ CREATE MACRO pg_op_watched_text(x, written, places) AS
       THEN weir_report_places(pg_op_rounding_watch(), _pg_text, places) ELSE 0 END = 0 THEN _pg_number END,
     x, written);
 
-CREATE MACRO pg_op_watched_as(tag STRUCT(matches BOOL), x, places) AS pg_op_watched_text(x, x::VARCHAR, places), (tag, x, places) AS x;
+CREATE MACRO pg_op_watched_as(tag STRUCT(list BOOL), x, places) AS
+    list_transform(x, lambda _pg_element: pg_op_watched_text(_pg_element, _pg_element::VARCHAR, places)),
+  (tag STRUCT(single BOOL), x, places) AS pg_op_watched_text(x, x::VARCHAR, places), (tag, x, places) AS x;
+
+CREATE MACRO pg_op_watched_kind(type_name) AS
+  CASE
+    WHEN NOT regexp_matches(type_name, '^(VARCHAR|JSON|DOUBLE|FLOAT|DECIMAL\(\d+,(19|[23]\d)\))') THEN 'other'
+    WHEN type_name LIKE '%]' THEN 'list'
+    ELSE 'single' END;
 
 CREATE MACRO pg_op_watched(x, places) AS
-  invoke(lambda _pg_input:
-    pg_op_watched_as(pg_op_tag_if(_pg_input, '^(VARCHAR|JSON|DOUBLE|FLOAT|DECIMAL\(\d+,(19|[23]\d)\))'), _pg_input, places), x);
+  invoke(lambda _pg_input: pg_op_watched_as(pg_op_tag(pg_op_watched_kind(pg_op_type(_pg_input))), _pg_input, places), x);
+
+-- Combines pg_op_digits and pg_op_watched for a value that is known to be a double, and binds much faster.
+CREATE MACRO pg_op_watched_doubles(x, places) AS
+  invoke(lambda _pg_x:
+    CASE WHEN CASE WHEN abs(_pg_x) < 1e-4 AND _pg_x <> 0
+      THEN weir_report_places(pg_op_rounding_watch(), printf('%.15g', _pg_x), places) ELSE 0 END = 0 THEN printf('%.15g', _pg_x) END,
+    x);
 
 -- Like pg_op_numeric, but a decimal with more decimal places retains them.
 CREATE MACRO pg_op_exact_as(tag STRUCT(matches BOOL), x) AS cast_to_type(x, pg_op_null(pg_op_narrow_type(pg_op_type(x)))),

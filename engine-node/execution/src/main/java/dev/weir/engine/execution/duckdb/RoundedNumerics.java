@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoundedNumerics {
   private static final Pattern WATCHED =
-      Pattern.compile("pg_op_((multiply|divide)(_once)?|power|statistic|watched)\\(");
+      Pattern.compile("pg_op_((multiply|divide)(_once)?|power|statistic|watched(_doubles)?)\\(");
 
   private RoundedNumerics() {}
 

@@ -357,7 +357,8 @@ class PostgresRewriterIT {
           }
         };
     String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
-    UnaryOperator<String> cast = sql -> Assignments.cast(sql, List.of(), catalog, _ -> {}).text();
+    UnaryOperator<String> cast =
+        sql -> Assignments.cast(sql, catalog, new AssignedConstants(List.of(), _ -> {})).text();
 
     assertThat(cast.apply(exact)).isEqualTo(exact);
     assertThat(cast.apply("UPDATE items SET share = score * 3")).contains("(score * 3)::numeric");

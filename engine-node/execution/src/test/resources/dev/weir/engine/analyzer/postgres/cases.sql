@@ -421,6 +421,12 @@ FAILS (1e-50::float8 * abs(qty))::real
 FAILS ('1e-40' || abs(qty))::float8
 FAILS ('{"a": 1e-400}'::jsonb -> 'a')::float8
 FAILS score > '1e-400'
+SELECT round(score::numeric, 1) FROM t GROUP BY score::numeric ORDER BY 1
+SELECT qty::numeric::int, trunc(qty::numeric, 1), round(sum(score)::numeric, 2) FROM t GROUP BY qty::numeric ORDER BY 1
+SELECT price::numeric FROM t GROUP BY 1 ORDER BY round(price::numeric, 1), 1
+SELECT round(price::numeric, 1), count(*) FROM t GROUP BY ROLLUP (price::numeric) ORDER BY 1, 2
+SELECT round(price::numeric, 1), count(*) FROM t GROUP BY round(price::numeric, 1) ORDER BY 1
+FAILS ARRAY[1e-50]::float8[]::real[]
 FAILS coalesce(weight, '1e-50')
 FAILS SELECT x::real[] FROM (SELECT ARRAY[1e-50::float8] AS x) q
 '0e-400'::float8 = 0, ('0.00e' || abs(qty))::real = 0, 1e-45::real > 0, '5e-324'::float8 > 0, (score * 0)::real = 0, score::real, score > '1e-50', label = '12e-4567'

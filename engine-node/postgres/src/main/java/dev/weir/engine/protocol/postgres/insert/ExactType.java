@@ -33,6 +33,9 @@ record ExactType(PgType type, List<Integer> sizes) {
   /** A decimal with this many digits survives the conversion to a double. */
   private static final int DOUBLE_DIGITS = 15;
 
+  /** The sizes of a numeric without a precision, whose rounding PostgreSQL's dialect reports. */
+  private static final List<Integer> UNBOUNDED = List.of(38, 18);
+
   private static final int YEAR_MAX = 9999;
   private static final String DAY = "\\d{4}-\\d\\d-\\d\\d";
   private static final String CLOCK = "\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,6})?";
@@ -169,7 +172,9 @@ record ExactType(PgType type, List<Integer> sizes) {
 
   private static @Nullable Float single(Object value) {
     Double real = real(value);
-    return real == null || (Double.isFinite(real) && Math.abs(real) > Float.MAX_VALUE)
+    return real == null
+            || (Double.isFinite(real) && Math.abs(real) > Float.MAX_VALUE)
+            || (real != 0 && real.floatValue() == 0)
         ? null
         : Float.valueOf(real.floatValue());
   }
@@ -189,7 +194,8 @@ record ExactType(PgType type, List<Integer> sizes) {
           : null;
     }
     BigDecimal rounded = number.setScale(sizes.get(1), RoundingMode.HALF_UP);
-    return rounded.precision() <= sizes.get(0) ? rounded : null;
+    boolean warns = sizes.equals(UNBOUNDED) && rounded.compareTo(number) != 0;
+    return rounded.precision() <= sizes.get(0) && !warns ? rounded : null;
   }
 
   private @Nullable BigDecimal unrounded(double real) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.insert;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
 import java.util.ArrayList;
@@ -73,11 +74,12 @@ public final class MergedInsert {
     return true;
   }
 
-  public String sql() {
+  public String sql(SqlDialect dialect) {
     List<String> values = new ArrayList<>();
     int before = 0;
     for (int i = 0; i < columns.size(); i++) {
-      values.add(expression(columns.get(i), layout.columns().get(i).type(), before));
+      String type = nameOf(layout.columns().get(i).type(), dialect);
+      values.add(expression(columns.get(i), type, before));
       before += columns.get(i).parameters();
     }
     int width = layout.target().columns().size();
@@ -90,12 +92,20 @@ public final class MergedInsert {
     return sql.append(tail.getLast()).toString();
   }
 
+  /** In PostgreSQL's dialect, FLOAT has 64 bits, and only a cast to NUMERIC reports rounding. */
+  private static String nameOf(String type, SqlDialect dialect) {
+    return switch (type) {
+      case "FLOAT" -> "REAL";
+      case "DECIMAL(38,18)" -> dialect == SqlDialect.DUCKDB ? type : "NUMERIC";
+      default -> type;
+    };
+  }
+
   private static String expression(Variants column, String type, int before) {
     if (!column.varies()) {
       return renumbered(column.selectors.keySet().iterator().next(), before);
     }
-    // FLOAT has 64 bits in PostgreSQL's dialect.
-    String cast = " AS " + (type.equals("FLOAT") ? "REAL" : type) + ")";
+    String cast = " AS " + type + ")";
     StringJoiner cases =
         new StringJoiner(" ", "CASE $" + (before + column.slots + 1) + " ", " END");
     column.selectors.forEach(

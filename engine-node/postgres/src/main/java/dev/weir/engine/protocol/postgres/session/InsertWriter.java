@@ -244,7 +244,7 @@ final class InsertWriter {
       upload = stager.stage(session.caller(), rows, client.cancellation());
     }
     try {
-      long written = run(merged.sql(), List.of(), upload.reference());
+      long written = run(merged.sql(session.dialect()), List.of(), upload.reference());
       long expected = executions.stream().mapToLong(PendingInsert::count).sum();
       if (written != expected) {
         throw new PgException(
