@@ -196,12 +196,17 @@ describe('console', () => {
   });
 
   test('lists the warnings of an export beside its download', async () => {
-    const page = await open('/activity/jobs');
-    const data = { sql: 'SELECT pg_op_multiply(0.1234567891, 0.1234567891) AS rounded', format: 'CSV' };
-    await page.request.post(`${url}/api/v1/exports`, { data, headers: { 'X-Weir-Request': '1' } });
-    const job = page.getByRole('row').filter({ hasText: 'A product was rounded' }).first();
+    const page = await open(null);
+    const alias = `rounded_${Date.now()}`;
+    const data = { sql: `SELECT pg_op_multiply(0.1234567891, 0.1234567891) AS ${alias}`, format: 'CSV' };
+    const headers = { 'X-Weir-Request': '1' };
+    assert.ok((await page.request.post(`${url}/api/v1/exports`, { data, headers })).ok());
+    await page.goto(`${url}/activity/jobs`);
+    const job = page.getByRole('row').filter({ hasText: alias });
+    await job.getByText('A product was rounded').waitFor();
     await job.getByRole('link', { name: /^Download/ }).waitFor();
     await screenshot(page, 'jobs-warning-light');
+    assert.deepEqual(page.problems, []);
   });
 
   test('explains a statement', async () => {

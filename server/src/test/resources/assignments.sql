@@ -129,6 +129,9 @@ ALTER TABLE tiny ALTER d TYPE float
 ALTER TABLE tiny ALTER d TYPE float(53)
 ALTER TABLE tiny ADD e float DEFAULT '1e-50'
 SELECT d::text, rs[1], e::text FROM tiny
+CREATE TABLE lists (ns numeric[], a int ARRAY DEFAULT '{1,2}')
+INSERT INTO lists (ns) VALUES (ARRAY[1234567.1::float8])
+SELECT ns[1] = 1234567.1, a[2] FROM lists
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

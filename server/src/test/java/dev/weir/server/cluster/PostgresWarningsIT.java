@@ -230,6 +230,7 @@ class PostgresWarningsIT {
         List.of(
             "SELECT round(d::numeric, 2), trunc(w::numeric, 4), round(s::numeric, 18) FROM doses",
             "SELECT cardinality(array_agg(i / 4.0::float8)::numeric[]) FROM generate_series(1, 200000) i",
+            "SELECT round(max(d)::numeric, 18), sum(id)::numeric FROM doses GROUP BY s",
             "SELECT w::numeric(38, 18), d::numeric(9, 2), (d + 1)::numeric FROM doses",
             "INSERT INTO amounts VALUES (1e-19::numeric(38, 18), 1e-19)")) {
       assertThat(warning(sql)).as(sql).isEmpty();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the literals and parameters that a statement assigns to numeric and real columns. A macro
  * for each of them would slow down a large INSERT.
  *
- * @param parameters null for a batch, whose parameters are no constants
+ * @param parameters null for a batch, whose parameters are not constants
  * @param warnings receives a warning for each constant that its column rounds
  */
 public record AssignedConstants(
@@ -29,7 +29,7 @@ public record AssignedConstants(
   }
 
   /**
-   * Returns whether a value is a literal, a parameter or an array of them, with no other casts than
+   * Returns whether a value is a literal, a parameter or an array of them, with no casts other than
    * those to a float or to a numeric without a precision.
    */
   boolean isConstant(TokenSpan value) {

@@ -31,6 +31,7 @@ final class AssignmentCasts {
 
   private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
 
+  private static final List<String> FLOATS = List.of("REAL", "FLOAT", "FLOAT4", "FLOAT8", "DOUBLE");
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
   private AssignmentCasts() {}
@@ -128,7 +129,8 @@ final class AssignmentCasts {
     TypeName element = findElement(target);
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))
-            || (!checked && (isReal(element) || isUnbounded(element)))
+            || (isReal(element) && !checked)
+            || (isUnbounded(element) && (!checked || value.tokens().containsWord(FLOATS)))
         ? nameOf(target)
         : null;
   }

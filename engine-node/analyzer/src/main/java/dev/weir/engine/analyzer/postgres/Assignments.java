@@ -240,12 +240,14 @@ public final class Assignments {
     }
   }
 
-  /** A cast of a parameter has no check, but in a batch the parameter becomes a column. */
+  /** A macro may enclose the parameter of a batch, because its type need not be inferred. */
   private void checkBatchParameter(SqlSlice value, @Nullable TypeName target) {
-    if (AssignmentCasts.isUnbounded(AssignmentCasts.findElement(target))) {
+    TypeName element = AssignmentCasts.findElement(target);
+    if (AssignmentCasts.isUnbounded(element)) {
       enclose(value, "pg_op_watched(", ", " + NumericPlaces.ALL + ")");
-    } else if (AssignmentCasts.isReal(target)) {
-      enclose(value, "pg_op_to_float(", ", NULL::real)");
+    } else if (AssignmentCasts.isReal(element)) {
+      String macro = AssignmentCasts.isReal(target) ? "pg_op_to_float(" : "pg_op_to_floats(";
+      enclose(value, macro, ", NULL::real)");
     }
   }
 
@@ -259,7 +261,7 @@ public final class Assignments {
   private void castStoredValues(String column, String sql, StatementPart type) {
     loadColumns();
     TypeName before = byName.get(column);
-    // The untranslated type float would be a real.
+    // DuckDB's FLOAT is a real, so the type must be translated.
     TypeName after =
         TypeName.parse(Types.rewriteDefinition(sql.substring(type.start(), type.end())));
     if (before != null && !AssignmentCasts.convertsAlike(before, after)) {
@@ -279,16 +281,19 @@ public final class Assignments {
         declared = text;
       } else if (before.is(before.size() - 2, "SET", "DEFAULT")) {
         loadColumns();
-        castDefault(text, part.start(), byName.get(before.at(before.size() - 3).value()));
+        castDefault(text, part.start(), () -> byName.get(before.at(before.size() - 3).value()));
       } else if (before.is(before.size() - 1, "DEFAULT")) {
-        castDefault(text, part.start(), TypeName.parseLenient(Types.rewriteDefinition(declared)));
+        String type = declared;
+        castDefault(text, part.start(), () -> TypeName.parse(Types.rewriteDefinition(type)));
       }
     }
   }
 
-  private void castDefault(String value, int offset, @Nullable TypeName type) {
-    constants.check(TokenSpan.of(value), List.of(), () -> type);
-    castString(value, offset, type);
+  private void castDefault(String value, int offset, Supplier<@Nullable TypeName> type) {
+    constants.check(TokenSpan.of(value), List.of(), type);
+    if (findString(value) != null) {
+      castString(value, offset, type.get());
+    }
   }
 
   private void loadColumns() {

@@ -7,6 +7,7 @@ import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -237,7 +238,20 @@ final class Casts {
                 node instanceof Query.Select select && select.grouping() != Query.Grouping.NONE
                     ? Stream.concat(select.groupBy().stream(), select.items().stream())
                     : Stream.empty())
-        .anyMatch(key -> key instanceof Expr.Cast other && isUnbounded(other.type()));
+        .anyMatch(
+            key ->
+                key instanceof Expr.Cast other
+                    && isUnbounded(other.type())
+                    && listNames(other).equals(listNames(cast)));
+  }
+
+  /** Lists the unqualified columns and the functions of an expression. */
+  private static List<String> listNames(Expr expression) {
+    return Stream.concat(
+            expression.findAll(Expr.Column.class).stream().map(column -> column.path().getLast()),
+            expression.findAll(Expr.Call.class).stream().map(Expr.Call::name))
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .toList();
   }
 
   private static Fragment watched(Fragment value, int places) {

@@ -8,11 +8,14 @@ public final class BoundRows {
   private final List<List<Cell>> cells;
   private final @Nullable List<List<String>> keys;
   private final boolean certain;
+  private final boolean rounded;
 
-  BoundRows(List<List<Cell>> cells, @Nullable List<List<String>> keys, boolean certain) {
+  BoundRows(
+      List<List<Cell>> cells, @Nullable List<List<String>> keys, boolean certain, boolean rounded) {
     this.cells = cells;
     this.keys = keys;
     this.certain = certain;
+    this.rounded = rounded;
   }
 
   List<List<Cell>> cells() {
@@ -30,5 +33,10 @@ public final class BoundRows {
    */
   public boolean isCertain() {
     return certain;
+  }
+
+  /** Returns whether a numeric column without a precision rounds one of the values. */
+  public boolean isRounded() {
+    return rounded;
   }
 }

@@ -33,9 +33,6 @@ record ExactType(PgType type, List<Integer> sizes) {
   /** A decimal with this many digits survives the conversion to a double. */
   private static final int DOUBLE_DIGITS = 15;
 
-  /** The sizes of a numeric without a precision, whose rounding PostgreSQL's dialect reports. */
-  private static final List<Integer> UNBOUNDED = List.of(38, 18);
-
   private static final int YEAR_MAX = 9999;
   private static final String DAY = "\\d{4}-\\d\\d-\\d\\d";
   private static final String CLOCK = "\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,6})?";
@@ -91,6 +88,11 @@ record ExactType(PgType type, List<Integer> sizes) {
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID -> true;
       default -> false;
     };
+  }
+
+  /** Returns whether this is the type of a numeric column without a precision. */
+  boolean isUnbounded() {
+    return type == PgType.NUMERIC && sizes.equals(List.of(38, 18));
   }
 
   /** Returns the value in this type; null if DuckDB must decide. */
@@ -194,8 +196,7 @@ record ExactType(PgType type, List<Integer> sizes) {
           : null;
     }
     BigDecimal rounded = number.setScale(sizes.get(1), RoundingMode.HALF_UP);
-    boolean warns = sizes.equals(UNBOUNDED) && rounded.compareTo(number) != 0;
-    return rounded.precision() <= sizes.get(0) && !warns ? rounded : null;
+    return rounded.precision() <= sizes.get(0) ? rounded : null;
   }
 
   private @Nullable BigDecimal unrounded(double real) {

@@ -98,6 +98,7 @@ public final class InsertLayout {
     int width = target.columns().size();
     List<List<Cell>> rows = new ArrayList<>();
     boolean certain = predictable;
+    boolean rounded = false;
     for (List<InsertValue> row : shape.rows()) {
       if (row.size() != width) {
         return null;
@@ -110,6 +111,7 @@ public final class InsertLayout {
           return null;
         }
         certain &= cell.certain();
+        rounded |= value.isRounded(values, types.get(i));
         cells.add(cell);
       }
       rows.add(cells);
@@ -117,12 +119,13 @@ public final class InsertLayout {
     List<List<String>> keys = keysOf(rows);
     if (onConflict == OnConflict.SKIP) {
       // The keys determine how many rows the execution inserts.
-      return keys == null ? null : new BoundRows(rows, keys, certain);
+      return keys == null ? null : new BoundRows(rows, keys, certain, rounded);
     }
     return new BoundRows(
         rows,
         keys,
-        certain && keys != null && (keys.size() < 2 || Set.copyOf(keys).size() == keys.size()));
+        certain && keys != null && (keys.size() < 2 || Set.copyOf(keys).size() == keys.size()),
+        rounded);
   }
 
   /**

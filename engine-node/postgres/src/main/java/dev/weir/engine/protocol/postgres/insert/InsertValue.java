@@ -1,6 +1,7 @@
 package dev.weir.engine.protocol.postgres.insert;
 
 import dev.weir.engine.analyzer.command.InsertTarget;
+import dev.weir.engine.analyzer.postgres.NumericPlaces;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
@@ -157,6 +158,15 @@ final class InsertValue {
               return typed("$" + slots.size(), value);
             });
     return !slots.isEmpty() && hasUnsizedNumeric() ? null : new Cell(expression, slots, false);
+  }
+
+  /** Returns whether a numeric column without a precision rounds a simple expression. */
+  boolean isRounded(List<PgValue> values, @Nullable ExactType type) {
+    return simple
+        && type != null
+        && type.isUnbounded()
+        && casts.stream().allMatch(cast -> cast.sizes().isEmpty())
+        && NumericPlaces.changes(parameter < 0 ? literal : values.get(parameter).value());
   }
 
   private @Nullable Cell bindSimple(

@@ -2,6 +2,8 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.copy.CopyStager;
@@ -251,6 +253,12 @@ final class InsertWriter {
             SqlState.DATA_EXCEPTION,
             "the INSERT statements wrote " + written + " rows instead of " + expected,
             "Give each column a single value. Use INSERT … SELECT for a function that returns rows.");
+      }
+      // The merged statement gets most values already rounded.
+      if (session.dialect() != SqlDialect.DUCKDB
+          && executions.stream()
+              .anyMatch(each -> Objects.requireNonNull(each.bind(layout)).isRounded())) {
+        session.warn(Rounding.CONVERSION.warning());
       }
     } finally {
       stager.discard(upload);
