@@ -132,6 +132,10 @@ SELECT d::text, rs[1], e::text FROM tiny
 CREATE TABLE lists (ns numeric[], a int ARRAY DEFAULT '{1,2}')
 INSERT INTO lists (ns) VALUES (ARRAY[1234567.1::float8])
 SELECT ns[1] = 1234567.1, a[2] FROM lists
+CREATE TABLE matrices (v real[], m real[][], n numeric[][])
+INSERT INTO matrices (v, n) VALUES ('{1.5}', ARRAY['{1.5}'::float8[], '{2.5}'::float8[]])
+UPDATE matrices SET m = ARRAY[v, v]
+SELECT m[2][1], n[2][1] = 2.5 FROM matrices
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

@@ -126,7 +126,8 @@ final class AssignmentCasts {
           ? null
           : checked ? target.name() : nameOf(target);
     }
-    TypeName element = findElement(target);
+    // A cast of ARRAY[a, b] to an array of arrays would cast a and b to scalars.
+    TypeName element = target.isList() ? target.member(0) : target;
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))
             || (isReal(element) && !checked)
