@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.ZipOutputStream;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
@@ -22,6 +24,7 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
 import org.h2.mvstore.MVStore;
 import org.h2.store.fs.FileUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +38,14 @@ final class H2Instance implements AutoCloseable {
   private static final int COMMITS_PER_COMPACTION = 100;
   private static final int LIVE_PERCENT_MIN = 50;
   private static final int COMPACTION_BYTES = 256 << 10;
+  private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(30);
 
   private final AtomicLong commits = new AtomicLong();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+
+  /** The pool's own thread, which opens every connection and ends with the pool. */
+  private final AtomicReference<@Nullable Thread> opener = new AtomicReference<>();
+
   private final AgroalDataSource pool;
   private final Database engine;
   private final MVStore store;
@@ -51,6 +59,7 @@ final class H2Instance implements AutoCloseable {
             new AgroalDataSourceListener() {
               @Override
               public void onConnectionCreation(Connection connection) {
+                opener.set(Thread.currentThread());
                 connections.add(connection);
               }
 
@@ -135,14 +144,26 @@ final class H2Instance implements AutoCloseable {
   }
 
   /**
-   * Closes every connection before it returns, including those that the pool is closing in the
-   * background. A session of a failed database unregisters the file's name in H2, which would
-   * otherwise detach the next instance. Idempotent.
+   * Closes every connection before it returns, including those that the pool is opening or closing
+   * in the background. A session of a failed database unregisters the file's name in H2, which
+   * would otherwise detach the next instance. Idempotent.
    */
   @Override
   public void close() {
     pool.close();
+    awaitOpener();
     connections.forEach(H2Instance::closeFailed);
+  }
+
+  private void awaitOpener() {
+    Thread thread = opener.get();
+    try {
+      if (thread != null && !thread.join(OPENING_TIMEOUT)) {
+        LOG.warn("a connection to the closed metadata DB is still being opened");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static void closeFailed(Connection connection) {

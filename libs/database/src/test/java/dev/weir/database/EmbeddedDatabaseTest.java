@@ -19,6 +19,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
@@ -168,6 +169,28 @@ class EmbeddedDatabaseTest {
         && !(LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer)) {
       LockSupport.parkNanos(1_000_000);
     }
+  }
+
+  @Test
+  void shouldCloseAConnectionThatThePoolIsStillOpening() throws Exception {
+    // INIT runs whenever a connection is opened, and takes a moment.
+    String url =
+        DatabaseConfig.onDisk(folder).url()
+            + ";INIT=SET @n = (SELECT sum(rand()) FROM system_range(1, 3000000))";
+    H2Instance instance = new H2Instance(new DatabaseConfig(url, null, null, null, 2), false);
+    Connection first = instance.pool().getConnection();
+    Database engine =
+        ((SessionLocal) first.unwrap(JdbcConnection.class).getSession()).getDatabase();
+    Thread.ofPlatform().daemon().start(new FutureTask<>(() -> instance.pool().getConnection()));
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (engine.getSessionCount() < 2) {
+      assertThat(System.nanoTime() - deadline).isNegative();
+      LockSupport.parkNanos(100_000);
+    }
+
+    instance.close();
+
+    assertThat(instance.isClosed()).isTrue();
   }
 
   private static long insertIntoBoth(EmbeddedDatabase database, int id) throws SQLException {
