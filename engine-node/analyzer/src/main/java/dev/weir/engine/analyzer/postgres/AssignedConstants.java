@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.function.NumericPlaces;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;

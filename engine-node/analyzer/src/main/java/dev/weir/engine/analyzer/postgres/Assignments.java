@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.command.MergeClause;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.command.ValuesList;
+import dev.weir.engine.analyzer.function.NumericPlaces;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.EditedText.Edit;
 import dev.weir.sql.SqlText;

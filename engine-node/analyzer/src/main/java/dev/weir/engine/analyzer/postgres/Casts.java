@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.engine.analyzer.function.NumericPlaces;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.engine.analyzer.function.NumericPlaces;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.sql.TokenSpan;
@@ -11,7 +12,7 @@ final class Types {
   static final int DIGITS_MAX = 38;
 
   /** The scale of a numeric without a precision. {@code operators.sql} has the same. */
-  static final int UNBOUNDED_SCALE = 18;
+  static final int UNBOUNDED_SCALE = NumericPlaces.ALL;
 
   static final Fragment UNBOUNDED = Fragment.type("DECIMAL", DIGITS_MAX, UNBOUNDED_SCALE);
   static final Fragment DOUBLE = Fragment.type("DOUBLE");

@@ -1,8 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.engine.analyzer.function.NumericPlaces;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.postgres.NumericPlaces;
-import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.analyzer.syntax.Expr;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

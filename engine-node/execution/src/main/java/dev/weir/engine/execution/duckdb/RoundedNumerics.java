@@ -1,8 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.engine.analyzer.function.FunctionException;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.function.RoundingWatch;
 import dev.weir.engine.session.QueryContext;

@@ -5,9 +5,9 @@ import static dev.weir.engine.execution.function.JavaFunction.Type.DOUBLE;
 import static dev.weir.engine.execution.function.JavaFunction.Type.VARCHAR;
 
 import dev.weir.engine.analyzer.function.FunctionException;
+import dev.weir.engine.analyzer.function.NumericPlaces;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.analyzer.postgres.IntervalLiteral;
-import dev.weir.engine.analyzer.postgres.NumericPlaces;
-import dev.weir.engine.analyzer.postgres.Rounding;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import static dev.weir.engine.analyzer.function.FunctionException.OUT_OF_RANGE;
 import static dev.weir.engine.analyzer.function.FunctionException.quote;
 
 import dev.weir.engine.analyzer.function.FunctionException;
-import dev.weir.engine.analyzer.postgres.Rounding;
+import dev.weir.engine.analyzer.function.Rounding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;

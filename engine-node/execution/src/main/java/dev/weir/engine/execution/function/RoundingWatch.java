@@ -1,6 +1,6 @@
 package dev.weir.engine.execution.function;
 
-import dev.weir.engine.analyzer.postgres.Rounding;
+import dev.weir.engine.analyzer.function.Rounding;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -7,7 +7,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.engine.analyzer.postgres.Rounding;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.testing.TestingBucket;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;

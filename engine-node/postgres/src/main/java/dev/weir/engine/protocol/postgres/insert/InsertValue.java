@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.insert;
 
 import dev.weir.engine.analyzer.command.InsertTarget;
-import dev.weir.engine.analyzer.postgres.NumericPlaces;
+import dev.weir.engine.analyzer.function.NumericPlaces;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;

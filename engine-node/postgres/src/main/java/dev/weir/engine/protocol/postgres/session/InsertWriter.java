@@ -3,7 +3,7 @@ package dev.weir.engine.protocol.postgres.session;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.SqlDialect;
-import dev.weir.engine.analyzer.postgres.Rounding;
+import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.copy.CopyStager;

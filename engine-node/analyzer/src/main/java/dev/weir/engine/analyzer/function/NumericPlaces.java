@@ -1,4 +1,4 @@
-package dev.weir.engine.analyzer.postgres;
+package dev.weir.engine.analyzer.function;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * changes a number. Stateless.
  */
 public final class NumericPlaces {
-  /** As a number of places, it means that every digit matters. */
-  static final int ALL = Types.UNBOUNDED_SCALE;
+  /** The decimal places of such a numeric. As an argument, it means that every digit matters. */
+  public static final int ALL = 18;
 
   private static final Pattern NUMBER =
       Pattern.compile("(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
@@ -44,7 +44,7 @@ public final class NumericPlaces {
   }
 
   /** Lists the numbers of a value that the conversion changes, without their signs. */
-  static Stream<String> listChanged(@Nullable Object value) {
+  public static Stream<String> listChanged(@Nullable Object value) {
     return switch (value) {
       case Double number when Math.abs(number) < FLOAT_EXACT_MIN ->
           listChanged(String.format(Locale.ROOT, "%.14e", number), ALL);
@@ -76,7 +76,7 @@ public final class NumericPlaces {
       return magnitude < 1 && places == ALL;
     }
     BigDecimal exact = new BigDecimal(number);
-    BigDecimal converted = exact.setScale(Types.UNBOUNDED_SCALE, RoundingMode.HALF_UP);
+    BigDecimal converted = exact.setScale(ALL, RoundingMode.HALF_UP);
     return places == ALL
         ? converted.compareTo(exact) != 0
         : Stream.of(RoundingMode.HALF_UP, RoundingMode.DOWN)

@@ -1,4 +1,4 @@
-package dev.weir.engine.analyzer.postgres;
+package dev.weir.engine.analyzer.function;
 
 /** The causes for which a numeric without a precision loses digits that PostgreSQL retains. */
 public enum Rounding {
