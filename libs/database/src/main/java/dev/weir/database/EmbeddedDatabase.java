@@ -73,6 +73,11 @@ final class EmbeddedDatabase implements AutoCloseable {
                   T result = work.run(open);
                   committingChanges.set(H2Instance.hasChanges(open));
                   return result;
+                },
+                () -> {
+                  // H2 stores all pending changes after a rollback, even a reader's.
+                  permit.acquire();
+                  H2Instance.rollBack(connection);
                 });
         if (committingChanges.get()) {
           used.compactAfterCommit();

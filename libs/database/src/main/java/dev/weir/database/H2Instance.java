@@ -75,11 +75,38 @@ final class H2Instance implements AutoCloseable {
       pool.close();
       throw e;
     }
+    // Other sessions exist if this process already has the database open.
+    if (!engine.isReadOnly() && engine.getSessionCount() == 1) {
+      try {
+        TemporaryLobs.removeAll(engine);
+      } catch (RuntimeException e) {
+        close();
+        throw DbException.toSQLException(e);
+      }
+    }
   }
 
   /** Returns whether the connection's transaction has changed or locked a row. */
   static boolean hasChanges(Connection connection) throws SQLException {
     return session(connection).hasPendingTransaction();
+  }
+
+  /**
+   * Rolls back without JDBC, which runs a ROLLBACK statement. On a failed database, that statement
+   * releases its version of the store twice, and later statements then spin forever.
+   */
+  static void rollBack(Connection connection) throws SQLException {
+    try {
+      SessionLocal session = session(connection);
+      session.lock();
+      try {
+        session.rollback();
+      } finally {
+        session.unlock();
+      }
+    } catch (RuntimeException e) {
+      throw DbException.toSQLException(e);
+    }
   }
 
   /**
@@ -153,6 +180,11 @@ final class H2Instance implements AutoCloseable {
     pool.close();
     awaitOpener();
     connections.forEach(H2Instance::closeFailed);
+    if (engine.isClosing()) {
+      // After a failure, H2 can leave the file locked and its cleanup thread running.
+      store.closeImmediately();
+      engine.getLobStorage().close();
+    }
   }
 
   private void awaitOpener() {

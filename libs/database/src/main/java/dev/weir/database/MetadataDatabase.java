@@ -177,7 +177,7 @@ public final class MetadataDatabase implements AutoCloseable {
       return embedded.transact(work);
     }
     try (Connection connection = connect()) {
-      return Transactions.run(connection, work);
+      return Transactions.run(connection, work, connection::rollback);
     }
   }
 

@@ -24,6 +24,14 @@ final class WriterPermit implements AutoCloseable {
     this.writers = writers;
   }
 
+  /** Waits for the other writers. Idempotent. */
+  void acquire() {
+    if (!acquired) {
+      writers.lock();
+      acquired = true;
+    }
+  }
+
   /** Returns a view of the connection whose statements acquire this permit before they write. */
   Connection guard(Connection connection) {
     return guard(Connection.class, connection);
@@ -39,9 +47,8 @@ final class WriterPermit implements AutoCloseable {
 
   private @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
-    if (!acquired && mayWrite(method, arguments)) {
-      writers.lock();
-      acquired = true;
+    if (arguments != null && arguments[0] instanceof String sql && mayWrite(sql)) {
+      acquire();
     }
     try {
       Object result = method.invoke(target, arguments);
@@ -53,12 +60,8 @@ final class WriterPermit implements AutoCloseable {
     }
   }
 
-  private static boolean mayWrite(Method method, Object @Nullable [] arguments) {
-    if (arguments != null && arguments[0] instanceof String sql) {
-      return !sql.startsWith("SELECT") || sql.contains("FOR UPDATE");
-    }
-    // H2 stores all pending changes after a rollback, even of a transaction that has only read.
-    return method.getName().equals("rollback");
+  private static boolean mayWrite(String sql) {
+    return !sql.startsWith("SELECT") || sql.contains("FOR UPDATE");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.weir.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.DatabaseConfig;
@@ -22,8 +23,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RootReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +37,10 @@ class EmbeddedDatabaseTest {
   private static final int ROWS = 3000;
   private static final int ROW_BYTES = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  // The kinds of block in the id of a large object's content.
+  private static final byte DATA_BLOCK = 1;
+  private static final byte INDEX_BLOCK = 2;
 
   @TempDir Path folder;
 
@@ -137,9 +144,99 @@ class EmbeddedDatabaseTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(bytes = {DATA_BLOCK, INDEX_BLOCK})
+  void shouldRemoveATemporaryLobWhoseBlockWasNotStored(byte blockKind) throws Exception {
+    Path copy = Files.createDirectory(folder.resolve("copy"));
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      // Given a commit that stored a temporary object of 100 bytes, but not its block 0
+      MVStore store = database.transact(EmbeddedDatabaseTest::storeOf);
+      store.<Long, byte[]>openMap("tempLobMap").put(1L, new byte[] {blockKind, 100, 0});
+      execute(database, "CREATE TABLE b (body CLOB)");
+      Files.copy(folder.resolve("web.mv.db"), copy.resolve("web.mv.db"));
+    }
+
+    // When a row receives block 0 after the restart
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
+      execute(database, "INSERT INTO b VALUES repeat('x', 9000)");
+    }
+
+    // Then
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
+      assertThat(execute(database, "SELECT count(*) FROM b WHERE body LIKE '%x'")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldReleaseTheFileWhenH2FailsToClose() throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "CREATE TABLE t (id INT PRIMARY KEY) AS VALUES 7");
+      MVStore store = database.transact(EmbeddedDatabaseTest::storeOf);
+      store.<Long, byte[]>openMap("tempLobMap").put(1L, new byte[] {INDEX_BLOCK, 100, 0});
+    }
+
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      assertThat(execute(database, "SELECT id FROM t")).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void shouldReleaseAVersionOnceWhenRollingBackOnAFailedDatabase() throws Exception {
+    try (H2Instance instance = new H2Instance(DatabaseConfig.onDisk(folder), false);
+        Connection connection = instance.pool().getConnection()) {
+      // Given a transaction during which another write fails
+      connection.setAutoCommit(false);
+      JdbcStatements.list(connection, "SELECT 1", row -> row.getInt(1));
+      MVStore store = storeOf(connection);
+      MVStoreException failure = new MVStoreException(DataUtils.ERROR_WRITING_FAILED, "disk full");
+      assertThatThrownBy(() -> store.panic(failure)).isSameAs(failure);
+      assertThatThrownBy(store::commit).isSameAs(failure);
+      // H2 reports the failure once, instead of running the next commit or rollback.
+      assertThatThrownBy(connection::commit).hasRootCause(failure);
+
+      assertThatThrownBy(() -> H2Instance.rollBack(connection)).hasRootCause(failure);
+
+      // Every statement begins with this call. Without assertions, it spins instead of failing.
+      assertThatCode(store::registerVersionUsage).doesNotThrowAnyException();
+    }
+  }
+
+  @Test
+  void shouldRollBackWithoutAStatement() throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "SET QUERY_STATISTICS TRUE");
+      String count =
+          "SELECT count(*) FROM information_schema.query_statistics WHERE sql_statement = ";
+
+      assertThatThrownBy(() -> execute(database, "SELECT 1 / 0")).isInstanceOf(SQLException.class);
+
+      assertThat(execute(database, count + "'COMMIT'")).isOne();
+      assertThat(execute(database, count + "'ROLLBACK'")).isZero();
+    }
+  }
+
+  @Test
+  void shouldRollBackAfterAnError() throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "CREATE TABLE t (id INT PRIMARY KEY)");
+      Work<Integer> failing =
+          connection -> {
+            JdbcStatements.update(connection, "INSERT INTO t VALUES 1");
+            throw new StackOverflowError();
+          };
+
+      assertThatThrownBy(() -> database.transact(failing)).isInstanceOf(StackOverflowError.class);
+
+      assertThat(execute(database, "SELECT count(*) FROM t")).isZero();
+    }
+  }
+
+  private static Database engineOf(Connection connection) throws SQLException {
+    return ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase();
+  }
+
   private static MVStore storeOf(Connection connection) throws SQLException {
-    SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-    return session.getDatabase().getStore().getMvStore();
+    return engineOf(connection).getStore().getMvStore();
   }
 
   /** Adds a map that runs an action once, while a commit collects the maps in creation order. */
@@ -179,8 +276,7 @@ class EmbeddedDatabaseTest {
             + ";INIT=SET @n = (SELECT sum(rand()) FROM system_range(1, 3000000))";
     H2Instance instance = new H2Instance(new DatabaseConfig(url, null, null, null, 2), false);
     Connection first = instance.pool().getConnection();
-    Database engine =
-        ((SessionLocal) first.unwrap(JdbcConnection.class).getSession()).getDatabase();
+    Database engine = engineOf(first);
     Thread.ofPlatform().daemon().start(new FutureTask<>(() -> instance.pool().getConnection()));
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (engine.getSessionCount() < 2) {
