@@ -136,6 +136,9 @@ CREATE TABLE matrices (v real[], m real[][], n numeric[][])
 INSERT INTO matrices (v, n) VALUES ('{1.5}', ARRAY['{1.5}'::float8[], '{2.5}'::float8[]])
 UPDATE matrices SET m = ARRAY[v, v]
 SELECT m[2][1], n[2][1] = 2.5 FROM matrices
+UPDATE matrices SET n = ARRAY[ARRAY[1234567.1::float8]], m = ARRAY[ARRAY[v[1]], v]
+SELECT n[1][1] = 1234567.1, m[2][1], (ARRAY[v, v]::float8[][])[2][1], (ARRAY[1, NULL]::int[][])[1] FROM matrices
+UPDATE matrices SET m = ARRAY[ARRAY[1e-50::float8]]
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

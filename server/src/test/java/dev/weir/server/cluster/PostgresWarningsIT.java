@@ -224,6 +224,17 @@ class PostgresWarningsIT {
       assertThat(warning(sql, 0.1)).as(sql).isEmpty();
     }
     assertThat(warning("SELECT round(?::numeric, 18)", new BigDecimal("1e-19"))).isEmpty();
+    for (String sql :
+        List.of("SELECT round(?::numeric, 2)", "SELECT ?::numeric::numeric(38, 25)")) {
+      assertThat(warning(sql, new BigDecimal("0.1249999999999999999999")))
+          .as(sql)
+          .contains("converted to numeric");
+      assertThat(warning(sql, new BigDecimal("0.125"))).as(sql).isEmpty();
+    }
+    assertThat(warning("SELECT round(?::numeric, 2)", new BigDecimal("1e-19"))).isEmpty();
+    warning("CREATE TABLE grids (n numeric[][])");
+    assertThat(warning("INSERT INTO grids VALUES (ARRAY[ARRAY[1e-30::float8]])"))
+        .contains("converted to numeric");
     assertThat(warning("SELECT round('0.4999999999999999999'::text::numeric)"))
         .contains("converted to numeric");
     for (String sql :

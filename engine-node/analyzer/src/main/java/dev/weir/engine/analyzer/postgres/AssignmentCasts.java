@@ -126,8 +126,7 @@ final class AssignmentCasts {
           ? null
           : checked ? target.name() : nameOf(target);
     }
-    // A cast of ARRAY[a, b] to an array of arrays would cast a and b to scalars.
-    TypeName element = target.isList() ? target.member(0) : target;
+    TypeName element = findElement(target);
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))
             || (isReal(element) && !checked)

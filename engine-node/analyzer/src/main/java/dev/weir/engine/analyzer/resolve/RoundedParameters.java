@@ -22,13 +22,18 @@ public final class RoundedParameters {
         !parameters.isEmpty()
             && statement.root().findAll(Expr.Cast.class).stream()
                 .filter(cast -> DecimalDigits.of(cast.type()).equals(DecimalDigits.UNBOUNDED))
-                .filter(cast -> !isRoundedAgain(cast))
-                .anyMatch(cast -> NumericPlaces.changes(values.findValue(cast.operand())));
+                .anyMatch(cast -> changes(cast, values.findValue(cast.operand())));
     return rounded ? List.of(Rounding.CONVERSION.warning()) : List.of();
   }
 
-  /** Recognizes the translation of {@code round($1::numeric, 2)}. */
-  private static boolean isRoundedAgain(Expr.Cast cast) {
-    return cast.parent() instanceof Expr.Cast outer && outer.type().name().equals("DECIMAL");
+  /** A second cast to a decimal is also the translation of {@code round($1::numeric, 2)}. */
+  private static boolean changes(Expr.Cast cast, @Nullable Object value) {
+    if (!(cast.parent() instanceof Expr.Cast outer && outer.type().name().equals("DECIMAL"))) {
+      return NumericPlaces.changes(value);
+    }
+    int places = DecimalDigits.of(outer.type()).scale();
+    return places != NumericPlaces.ALL
+        && NumericPlaces.listChanged(value)
+            .anyMatch(number -> NumericPlaces.changes(number, Math.min(places, NumericPlaces.ALL)));
   }
 }
