@@ -77,7 +77,7 @@ final class EmbeddedDatabase implements AutoCloseable {
                 () -> {
                   // H2 stores all pending changes after a rollback, even a reader's.
                   permit.acquire();
-                  H2Instance.rollBack(connection);
+                  used.rollBack(connection);
                 });
         if (committingChanges.get()) {
           used.compactAfterCommit();

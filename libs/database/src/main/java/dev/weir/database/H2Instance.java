@@ -78,7 +78,7 @@ final class H2Instance implements AutoCloseable {
     // Other sessions exist if this process already has the database open.
     if (!engine.isReadOnly() && engine.getSessionCount() == 1) {
       try {
-        TemporaryLobs.removeAll(engine);
+        TemporaryLobs.discardAll(store);
       } catch (RuntimeException e) {
         close();
         throw DbException.toSQLException(e);
@@ -95,7 +95,7 @@ final class H2Instance implements AutoCloseable {
    * Rolls back without JDBC, which runs a ROLLBACK statement. On a failed database, that statement
    * releases its version of the store twice, and later statements then spin forever.
    */
-  static void rollBack(Connection connection) throws SQLException {
+  void rollBack(Connection connection) throws SQLException {
     try {
       SessionLocal session = session(connection);
       session.lock();
@@ -105,6 +105,10 @@ final class H2Instance implements AutoCloseable {
         session.unlock();
       }
     } catch (RuntimeException e) {
+      if (isClosed()) {
+        // After a failed read, the file is still open, and the pool's reset would commit the work.
+        store.closeImmediately();
+      }
       throw DbException.toSQLException(e);
     }
   }

@@ -28,6 +28,8 @@ import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RootReference;
+import org.h2.mvstore.db.LobStorageMap.BlobReference;
+import org.h2.value.ValueNull;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,25 +147,46 @@ class EmbeddedDatabaseTest {
   }
 
   @ParameterizedTest
-  @ValueSource(bytes = {DATA_BLOCK, INDEX_BLOCK})
-  void shouldRemoveATemporaryLobWhoseBlockWasNotStored(byte blockKind) throws Exception {
+  @ValueSource(booleans = {true, false})
+  void shouldDiscardATemporaryLobWhoseBlockBelongsToARow(boolean referenced) throws Exception {
     Path copy = Files.createDirectory(folder.resolve("copy"));
     try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
-      // Given a commit that stored a temporary object of 100 bytes, but not its block 0
+      // Given a temporary object of 100 bytes whose block 0 was lost and then given to a row
       MVStore store = database.transact(EmbeddedDatabaseTest::storeOf);
-      store.<Long, byte[]>openMap("tempLobMap").put(1L, new byte[] {blockKind, 100, 0});
-      execute(database, "CREATE TABLE b (body CLOB)");
+      byte[] blocks = {DATA_BLOCK, 100, 0};
+      store.openMap("tempLobMap").put(999L, blocks);
+      if (referenced) {
+        store.openMap("lobRef").put(new BlobReference(blocks, 999), ValueNull.INSTANCE);
+      }
+      execute(database, "CREATE TABLE b (body CLOB) AS VALUES repeat('x', 9000)");
       Files.copy(folder.resolve("web.mv.db"), copy.resolve("web.mv.db"));
     }
 
-    // When a row receives block 0 after the restart
-    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
-      execute(database, "INSERT INTO b VALUES repeat('x', 9000)");
+    for (int restart = 0; restart < 2; restart++) {
+      try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
+        MVStore store = database.transact(EmbeddedDatabaseTest::storeOf);
+        assertThat(store.openMap("tempLobMap").size()).isZero();
+        assertThat(store.openMap("lobRef").size()).isOne();
+        assertThat(execute(database, "SELECT count(*) FROM b WHERE body LIKE '%x'")).isOne();
+      }
     }
+  }
 
-    // Then
-    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
-      assertThat(execute(database, "SELECT count(*) FROM b WHERE body LIKE '%x'")).isEqualTo(1);
+  @Test
+  void shouldNotCommitWorkWhoseRollbackFails() throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "CREATE TABLE t (id INT PRIMARY KEY)");
+      Work<Integer> failing =
+          connection -> {
+            JdbcStatements.update(connection, "INSERT INTO t VALUES 1");
+            // H2's cleanup thread does this after a failed read.
+            storeOf(connection).panic(new MVStoreException(DataUtils.ERROR_READING_FAILED, "read"));
+            return 1;
+          };
+
+      assertThatThrownBy(() -> database.transact(failing)).isInstanceOf(MVStoreException.class);
+
+      assertThat(execute(database, "SELECT count(*) FROM t")).isZero();
     }
   }
 
@@ -194,7 +217,7 @@ class EmbeddedDatabaseTest {
       // H2 reports the failure once, instead of running the next commit or rollback.
       assertThatThrownBy(connection::commit).hasRootCause(failure);
 
-      assertThatThrownBy(() -> H2Instance.rollBack(connection)).hasRootCause(failure);
+      assertThatThrownBy(() -> instance.rollBack(connection)).hasRootCause(failure);
 
       // Every statement begins with this call. Without assertions, it spins instead of failing.
       assertThatCode(store::registerVersionUsage).doesNotThrowAnyException();
