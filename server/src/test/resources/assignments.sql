@@ -137,8 +137,23 @@ INSERT INTO matrices (v, n) VALUES ('{1.5}', ARRAY['{1.5}'::float8[], '{2.5}'::f
 UPDATE matrices SET m = ARRAY[v, v]
 SELECT m[2][1], n[2][1] = 2.5 FROM matrices
 UPDATE matrices SET n = ARRAY[ARRAY[1234567.1::float8]], m = ARRAY[ARRAY[v[1]], v]
-SELECT n[1][1] = 1234567.1, m[2][1], (ARRAY[v, v]::float8[][])[2][1], (ARRAY[1, NULL]::int[][])[1] FROM matrices
+SELECT n[1][1] = 1234567.1, m[2][1], (ARRAY[v[1], NULL]::float8[][])[1] FROM matrices
+SELECT (ARRAY[j]::text[][])[1] FROM (VALUES ('[a,b]')) q (j)
 UPDATE matrices SET m = ARRAY[ARRAY[1e-50::float8]]
+UPDATE matrices SET m = ARRAY[ARRAY[v[1], NULL]], n = ARRAY[ARRAY[NULL::float8, v[1]]]
+SELECT m[1][1], m[1][2], n[1][1], n[1][2] = 1.5 FROM matrices
+UPDATE matrices SET m = CASE WHEN v IS NULL THEN m END, n = ARRAY[]::float8[][]
+SELECT m IS NULL, cardinality(n) FROM matrices
+CREATE TABLE floats (d float8[], r real[], n numeric[], s numeric(30, 12)[], nn numeric[][], nnn numeric[][][])
+INSERT INTO floats (d, r) VALUES ('{1234567.1, NULL, 0.30000000000000004}', '{1234.1}'), (NULL, '{}')
+INSERT INTO floats (n, s, nn) SELECT d, r, ARRAY[d] FROM floats WHERE d IS NOT NULL
+UPDATE floats SET n = d, s = r, nn = ARRAY[d, d], nnn = ARRAY[ARRAY[d]] WHERE d IS NOT NULL
+SELECT n[1] = 1234567.1, n[2], n[3] = 0.3, s[1] = 1234.1, nn[1][1] = 1234567.1, nnn[1][1][3] = 0.3 FROM floats WHERE n IS NOT NULL ORDER BY d NULLS LAST
+SELECT (d::numeric[])[1] = 1234567.1, cardinality(r::numeric(9, 5)[]), (n::numeric(9, 1)[])[1], ('{1.5}'::text[]::numeric[])[1] = 1.5 FROM floats WHERE r IS NOT NULL ORDER BY d NULLS LAST
+UPDATE floats SET s = ARRAY[1.5, NULL, d[1]]
+SELECT s[1], s[2], s[3] FROM floats ORDER BY 3 NULLS LAST
+ALTER TABLE floats ALTER d TYPE numeric[]
+SELECT d[1] = 1234567.1 FROM floats WHERE d IS NOT NULL
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

@@ -157,7 +157,7 @@ final class H2Instance implements AutoCloseable {
     }
   }
 
-  /** Returns whether H2 has closed the file, as it does after any failed write. */
+  /** Returns whether H2 has failed or has closed the file. A failed write causes both. */
   boolean isClosed() {
     return store.getPanicException() != null || store.isClosed();
   }

@@ -193,6 +193,7 @@ class PostgresWarningsIT {
             "UPDATE amounts SET n = w FROM doses WHERE id = %d",
             "UPDATE amounts SET a = ARRAY[w] FROM doses WHERE id = %d",
             "INSERT INTO amounts (a) SELECT ARRAY[w] FROM doses WHERE id = %d",
+            "INSERT INTO amounts (a) SELECT ARRAY[d] FROM doses WHERE id = %d",
             "INSERT INTO amounts (n) VALUES (0.5), ((SELECT d FROM doses WHERE id = %d))")) {
       // The second query could be served from the result cache.
       for (int i = 0; i < 2; i++) {
@@ -235,6 +236,7 @@ class PostgresWarningsIT {
     warning("CREATE TABLE grids (n numeric[][])");
     assertThat(warning("INSERT INTO grids VALUES (ARRAY[ARRAY[1e-30::float8]])"))
         .contains("converted to numeric");
+    assertThat(warning("INSERT INTO grids VALUES (ARRAY[ARRAY[?, 2]])", 1.5)).isEmpty();
     assertThat(warning("SELECT round('0.4999999999999999999'::text::numeric)"))
         .contains("converted to numeric");
     for (String sql :

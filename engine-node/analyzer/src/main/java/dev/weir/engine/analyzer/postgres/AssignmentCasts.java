@@ -31,6 +31,8 @@ final class AssignmentCasts {
 
   private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
 
+  private static final Pattern FLOAT_ARRAY = Pattern.compile("(DOUBLE|FLOAT)\\[");
+
   private static final List<String> FLOATS = List.of("REAL", "FLOAT", "FLOAT4", "FLOAT8", "DOUBLE");
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
@@ -107,6 +109,10 @@ final class AssignmentCasts {
     return type != null && type.name().equals("DECIMAL(38,18)");
   }
 
+  static boolean isMultidimensional(TypeName type) {
+    return type.isList() && type.member(0).isList();
+  }
+
   /** Returns the type of an array's elements, and any other type itself. */
   static @Nullable TypeName findElement(@Nullable TypeName type) {
     return type != null && type.isList() ? findElement(type.member(0)) : type;
@@ -126,11 +132,15 @@ final class AssignmentCasts {
           ? null
           : checked ? target.name() : nameOf(target);
     }
+    if (isMultidimensional(target) && !value.parameters().isEmpty()) {
+      // DuckDB could not infer the types of the parameters inside the cast's macros.
+      return null;
+    }
     TypeName element = findElement(target);
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))
             || (isReal(element) && !checked)
-            || (isUnbounded(element) && (!checked || value.tokens().containsWord(FLOATS)))
+            || (isDecimal(element) && (!checked || value.tokens().containsWord(FLOATS)))
         ? nameOf(target)
         : null;
   }
@@ -146,6 +156,7 @@ final class AssignmentCasts {
     return isText(target)
         ? !printsAlike(selected)
         : (isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING)
+            || (isDecimal(findElement(target)) && FLOAT_ARRAY.matcher(selected).lookingAt())
             || mayLosePlaces(selected, target)
             || mayUnderflow(selected, target);
   }

@@ -234,7 +234,9 @@ public final class Assignments {
       if (target.get() instanceof TypeName column
           && AssignmentCasts.findCast(value, column, constants.isConstant(tokens))
               instanceof String cast) {
-        enclose(value, "(", ")::" + cast + " ");
+        // A direct cast of ARRAY[a, b] would cast the arrays a and b to scalars.
+        String opening = AssignmentCasts.isMultidimensional(column) ? " coalesce(" : "(";
+        enclose(value, opening, ")::" + cast + " ");
       }
     } else if (constants.isBatch() && !value.parameters().isEmpty()) {
       checkBatchParameter(value, target.get());

@@ -11,15 +11,12 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites casts and typed literals. A cast of a parameter stays, so that its type is inferred. */
 final class Casts {
   private static final int SECOND_DIGITS = 6;
-  private static final Set<Kind> MAY_BE_ARRAY =
-      Set.of(Kind.UNKNOWN, Kind.PARAMETER, Kind.NULL, Kind.OTHER);
 
   private final Translation translation;
   private final Types types;
@@ -84,11 +81,12 @@ final class Casts {
     } else if (operand instanceof Expr.Operation array
         && array.operator() == Operator.ARRAY
         && !array.operands().isEmpty()) {
-      Expr.TypeName target = chooseElementType(array.operands(), type, scalar);
       Fragment list =
           Fragment.call(
               "list_value",
-              array.operands().stream().map(each -> cast(each, target).sql()).toList());
+              array.operands().stream()
+                  .map(each -> cast(each, isConstructor(each) ? type : scalar).sql())
+                  .toList());
       return Operand.of(list, Kind.OTHER);
     }
     String name = types.internalName(type);
@@ -97,8 +95,11 @@ final class Casts {
         value = value.in("pg_op_texts", Kind.OTHER);
       } else if (findRange(name) instanceof FloatRange range) {
         value = range.checkArrayCast(value);
-      } else if (isUnbounded(scalar)) {
-        value = value.with(watched(value.sql(), NumericPlaces.ALL), Kind.OTHER);
+      } else if (kind(name) == Kind.NUMERIC) {
+        Fragment digits = Fragment.call("pg_op_digits_each", value.sql());
+        value =
+            value.with(
+                isUnbounded(scalar) ? watched(digits, NumericPlaces.ALL) : digits, Kind.OTHER);
       }
     }
     Fragment list = value.sql().cast(translation.get(type).sql());
@@ -118,18 +119,6 @@ final class Casts {
 
   private static boolean isConstructor(Expr expression) {
     return expression instanceof Expr.Operation array && array.operator() == Operator.ARRAY;
-  }
-
-  /** PostgreSQL ignores a type's number of dimensions, so the elements' forms come first. */
-  private Expr.TypeName chooseElementType(
-      List<Expr> elements, Expr.TypeName array, Expr.TypeName scalar) {
-    Expr.TypeName inner = Types.element(array);
-    if (elements.stream().anyMatch(Casts::isConstructor)) {
-      return Types.isArray(inner) ? inner : array;
-    }
-    return elements.stream().allMatch(each -> MAY_BE_ARRAY.contains(translation.get(each).kind()))
-        ? inner
-        : scalar;
   }
 
   /**

@@ -241,6 +241,19 @@ CREATE MACRO pg_op_digits_as(tag STRUCT("double" BOOL), x) AS printf('%.15g', x)
 CREATE MACRO pg_op_digits(x) AS
   invoke(lambda _pg_x: pg_op_digits_as(pg_op_tag(regexp_replace(pg_op_type(_pg_x), '\W', '_', 'g')), _pg_x), x);
 
+CREATE MACRO pg_op_digits_list(x) AS list_transform(x, lambda _pg_float: pg_op_digits(_pg_float));
+
+CREATE MACRO pg_op_digits_each_as(tag STRUCT(depth1 BOOL), x) AS pg_op_digits_list(x),
+  (tag STRUCT(depth2 BOOL), x) AS list_transform(x, lambda _pg_row: pg_op_digits_list(_pg_row)),
+  (tag STRUCT(depth3 BOOL), x) AS list_transform(x, lambda _pg_plane: list_transform(_pg_plane, lambda _pg_row: pg_op_digits_list(_pg_row))),
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_digits_each_kind(type_name) AS
+  CASE WHEN regexp_matches(type_name, '^(DOUBLE|FLOAT)\[') THEN 'depth' || (len(string_split(type_name, '[')) - 1) ELSE 'other' END;
+
+CREATE MACRO pg_op_digits_each(x) AS
+  invoke(lambda _pg_floats: pg_op_digits_each_as(pg_op_tag(pg_op_digits_each_kind(pg_op_type(_pg_floats))), _pg_floats), x);
+
 CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
 
 -- Returns a value that is about to become unbounded, and reports if that changes it. See NumericPlaces for the places.
