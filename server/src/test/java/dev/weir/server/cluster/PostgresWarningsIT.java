@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -481,6 +483,40 @@ class PostgresWarningsIT {
     QueryRequest request =
         QueryRequest.of(ADMIN, sql, Origin.POSTGRES).withDialect(SqlDialect.POSTGRESQL);
     return String.join(" ", cluster.sql().run(request.withParameterRows(file)).status().warnings());
+  }
+
+  @Test
+  void shouldRetainAnArraysElementsWhenAParameterIsAdded() throws SQLException {
+    warning("CREATE TABLE ledgers (m numeric(20, 2)[], n numeric[], b bigint[], t text[])");
+    warning(
+        "INSERT INTO ledgers VALUES ('{123456789012345678.56}', '{0.123456789012345678}',"
+            + " '{9007199254740993}', '{a}')");
+
+    for (String column : List.of("m", "n")) {
+      String sql = "UPDATE ledgers SET %s = %s || ?".formatted(column, column);
+      assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[] {1.5}))).isEmpty();
+      assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[0]))).isEmpty();
+    }
+    for (String column : List.of("m", "n", "b", "t")) {
+      for (String value : List.of("array_append(%s, ?)", "array_prepend(?, %s)")) {
+        String sql = "UPDATE ledgers SET " + column + " = " + value.formatted(column);
+        try (PreparedStatement statement = postgres.prepareStatement(sql)) {
+          statement.setObject(1, "7", Types.OTHER);
+          assertThat(statement.executeUpdate()).isOne();
+        }
+      }
+    }
+
+    try (Statement statement = postgres.createStatement();
+        ResultSet row = statement.executeQuery("SELECT m, n[2], b, t FROM ledgers")) {
+      assertThat(row.next()).isTrue();
+      assertThat(List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))
+          .containsExactly(
+              "{7.00,123456789012345678.56,1.50,7.00}",
+              "0.123456789012345678",
+              "{7,9007199254740993,7}",
+              "{7,a,7}");
+    }
   }
 
   private static String warning(String sql, Object parameter) throws SQLException {

@@ -212,7 +212,7 @@ final class Arithmetic {
   }
 
   /** Marks the parameter of {@code n + $1}, which would be described as a float. */
-  private static Operand addend(Operand value, Operand other) {
+  static Operand addend(Operand value, Operand other) {
     return value.kind() == Kind.PARAMETER
             && other.kind() != Kind.DOUBLE
             && !other.kind().isUntyped()

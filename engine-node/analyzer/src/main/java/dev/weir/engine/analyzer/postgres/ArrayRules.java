@@ -34,6 +34,12 @@ final class ArrayRules {
     return new Operand(literal, Kind.UNKNOWN, null, other.repeats() + 1);
   }
 
+  /** Gives a parameter the type of an array's elements. As a float, it would convert them all. */
+  static Fragment asElement(Operand value, Operand array) {
+    Fragment first = Fragment.call("list_extract", array.sql(), Fragment.integer(1));
+    return Arithmetic.addend(value, array.with(first, array.kind())).sql();
+  }
+
   /** Returns the first value, the last value and the step of a call of {@code generate_series}. */
   static List<Operand> seriesArguments(List<Operand> arguments) {
     List<Operand> series = new ArrayList<>(arguments.stream().map(Operand::asNumber).toList());

@@ -132,11 +132,13 @@ final class AssignmentCasts {
           ? null
           : checked ? target.name() : nameOf(target);
     }
-    if (isMultidimensional(target) && !value.parameters().isEmpty()) {
-      // DuckDB could not infer the types of the parameters inside the cast's macros.
+    TypeName element = findElement(target);
+    if (!value.parameters().isEmpty()
+        && (isMultidimensional(target) || (isDecimal(element) && !isUnbounded(element)))) {
+      // A parameter can be taken for a float, and the cast would then cut all elements to 15
+      // digits.
       return null;
     }
-    TypeName element = findElement(target);
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))
             || (isReal(element) && !checked)

@@ -28,6 +28,12 @@ public final class ValueDecoder {
   /** The most digits that DuckDB's DECIMAL holds. */
   private static final int DECIMAL_DIGITS_MAX = 38;
 
+  /**
+   * Leaves room for 18 decimal places in a common type. With all 38 digits, DuckDB would round the
+   * other operand of {@code amounts || $1} to the parameter's scale.
+   */
+  private static final int LIST_WHOLE_DIGITS_MIN = 20;
+
   /** Parsing a longer number would take time in proportion to the square of its length. */
   private static final int NUMBER_CHARACTERS_MAX = 1_000;
 
@@ -167,14 +173,18 @@ public final class ValueDecoder {
   /** Returns a list as the string that DuckDB casts to it. */
   private static PgValue list(List<PgValue> elements, PgType type) {
     StringJoiner list = new StringJoiner(",", "[", "]");
+    int whole = LIST_WHOLE_DIGITS_MIN;
     int scale = 0;
     for (PgValue element : elements) {
       String text = element.text();
       list.add(
           text == null ? "NULL" : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
-      scale = Math.max(scale, element.value() instanceof BigDecimal number ? number.scale() : 0);
+      if (element.value() instanceof BigDecimal number) {
+        whole = Math.max(whole, number.precision() - number.scale());
+        scale = Math.max(scale, number.scale());
+      }
     }
-    String decimal = "DECIMAL(" + DECIMAL_DIGITS_MAX + "," + scale + ")";
+    String decimal = "DECIMAL(" + Math.min(whole + scale, DECIMAL_DIGITS_MAX) + "," + scale + ")";
     return new PgValue(
         list.toString(), (type == PgType.NUMERIC ? decimal : type.engineType()) + "[]");
   }
