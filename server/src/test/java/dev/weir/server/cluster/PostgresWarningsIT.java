@@ -487,16 +487,18 @@ class PostgresWarningsIT {
 
   @Test
   void shouldRetainAnArraysElementsWhenAParameterIsAdded() throws SQLException {
-    warning("CREATE TABLE ledgers (m numeric(20, 2)[], n numeric[], b bigint[], t text[])");
+    warning(
+        "CREATE TABLE ledgers (m numeric(20, 2)[], n numeric[], b bigint[], t text[], f numeric(9, 2)[])");
     warning(
         "INSERT INTO ledgers VALUES ('{123456789012345678.56}', '{0.123456789012345678}',"
-            + " '{9007199254740993}', '{a}')");
+            + " '{9007199254740993}', '{a}', NULL)");
 
     for (String column : List.of("m", "n")) {
       String sql = "UPDATE ledgers SET %s = %s || ?".formatted(column, column);
       assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[] {1.5}))).isEmpty();
       assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[0]))).isEmpty();
     }
+    warning("UPDATE ledgers SET f = ?::float8[]", new double[] {1.005});
     for (String column : List.of("m", "n", "b", "t")) {
       for (String value : List.of("array_append(%s, ?)", "array_prepend(?, %s)")) {
         String sql = "UPDATE ledgers SET " + column + " = " + value.formatted(column);
@@ -508,14 +510,36 @@ class PostgresWarningsIT {
     }
 
     try (Statement statement = postgres.createStatement();
-        ResultSet row = statement.executeQuery("SELECT m, n[2], b, t FROM ledgers")) {
+        ResultSet row = statement.executeQuery("SELECT m, n[2], b, t, f FROM ledgers")) {
       assertThat(row.next()).isTrue();
+      assertThat(row.getString("f")).isEqualTo("{1.01}");
       assertThat(List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))
           .containsExactly(
               "{7.00,123456789012345678.56,1.50,7.00}",
               "0.123456789012345678",
               "{7,9007199254740993,7}",
               "{7,a,7}");
+    }
+  }
+
+  @Test
+  void shouldTypeAppendedParametersByTheInnermostArray() throws SQLException {
+    int depth = 30;
+    String sql =
+        "SELECT (%sARRAY[9007199254740993]%s)[1], (array_append(ARRAY[now()], ?))[2] = '2021-02-03 00:00Z', array_prepend(?, ARRAY[DATE '2020-01-01'])::text"
+            .formatted("array_append(".repeat(depth), ", ?)".repeat(depth));
+    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
+      for (int i = 1; i <= depth; i++) {
+        statement.setObject(i, "7", Types.OTHER);
+      }
+      statement.setObject(depth + 1, "2021-02-03 02:00+02", Types.OTHER);
+      statement.setObject(depth + 2, "2021-02-03", Types.OTHER);
+
+      try (ResultSet row = statement.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        assertThat(List.of(row.getString(1), row.getString(2), row.getString(3)))
+            .containsExactly("9007199254740993", "t", "{2021-02-03,2020-01-01}");
+      }
     }
   }
 

@@ -211,7 +211,7 @@ final class Arithmetic {
         : value;
   }
 
-  /** Marks the parameter of {@code n + $1}, which would be described as a float. */
+  /** Marks a parameter that has the type of another value, as in {@code n + $1}. */
   static Operand addend(Operand value, Operand other) {
     return value.kind() == Kind.PARAMETER
             && other.kind() != Kind.DOUBLE

@@ -34,10 +34,39 @@ final class ArrayRules {
     return new Operand(literal, Kind.UNKNOWN, null, other.repeats() + 1);
   }
 
-  /** Gives a parameter the type of an array's elements. As a float, it would convert them all. */
-  static Fragment asElement(Operand value, Operand array) {
+  /**
+   * Marks the parameter of {@code array_append} or {@code array_prepend}, so that it gets the type
+   * of the array's numbers or times. A guessed type would convert every element. Returns null if
+   * the call stays as it is.
+   */
+  @Nullable Operand extend(Expr.Call call) {
+    List<Operand> arguments = new ArrayList<>(translation.get(call.arguments()));
+    int element = 1 - indexOfArray(call);
+    if (arguments.get(element).kind() != Kind.PARAMETER) {
+      return null;
+    }
+    Expr innermost = call;
+    while (innermost instanceof Expr.Call inner && isExtension(inner)) {
+      innermost = inner.arguments().get(indexOfArray(inner));
+    }
+    // The mark repeats the array, so each level of marks inside it would double the text.
+    if (innermost.findAll(Expr.Call.class).stream().filter(ArrayRules::isExtension).count()
+        > Operand.REPEATS_MAX) {
+      return null;
+    }
+    Operand array = translation.get(innermost);
     Fragment first = Fragment.call("list_extract", array.sql(), Fragment.integer(1));
-    return Arithmetic.addend(value, array.with(first, array.kind())).sql();
+    arguments.set(
+        element, Arithmetic.addend(arguments.get(element), array.with(first, array.kind())));
+    return Operand.of(Fragment.call(call.name(), Operand.sql(arguments)));
+  }
+
+  private static boolean isExtension(Expr.Call call) {
+    return call.name().matches("array_(append|prepend)") && call.arguments().size() == 2;
+  }
+
+  private static int indexOfArray(Expr.Call extension) {
+    return extension.name().equals("array_append") ? 0 : 1;
   }
 
   /** Returns the first value, the last value and the step of a call of {@code generate_series}. */

@@ -133,11 +133,15 @@ final class AssignmentCasts {
           : checked ? target.name() : nameOf(target);
     }
     TypeName element = findElement(target);
-    if (!value.parameters().isEmpty()
-        && (isMultidimensional(target) || (isDecimal(element) && !isUnbounded(element)))) {
-      // A parameter can be taken for a float, and the cast would then cut all elements to 15
-      // digits.
-      return null;
+    if (!value.parameters().isEmpty()) {
+      // DuckDB could not infer the types of the parameters inside the cast's macros.
+      if (isMultidimensional(target)) {
+        return null;
+      }
+      // The parameter of a || ARRAY[$1] is taken for a float; the cast would cut a to 15 digits.
+      if (isDecimal(element) && !isUnbounded(element) && value.text().contains("||")) {
+        return null;
+      }
     }
     return isText(target)
             || (isInteger(target) && isScientific(value.text()))

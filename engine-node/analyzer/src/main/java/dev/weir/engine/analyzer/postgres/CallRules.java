@@ -182,10 +182,7 @@ final class CallRules {
       case "^", "pow", "power" -> Arithmetic.power(a, b);
       case "round", "trunc" -> Arithmetic.toDigits(call.name(), a, b);
       case "||" -> concatenate(a, b);
-      case "array_append" ->
-          Operand.of(Fragment.call(call.name(), a.sql(), ArrayRules.asElement(b, a)));
-      case "array_prepend" ->
-          Operand.of(Fragment.call(call.name(), ArrayRules.asElement(a, b), b.sql()));
+      case "array_append", "array_prepend" -> new ArrayRules(translation).extend(call);
       case "nullif" -> Choices.nullIf(a, b);
       case "@>" -> contains(a, b);
       case "<@" -> contains(b, a);

@@ -26,7 +26,7 @@ public final class ParameterTypes {
   private static final String TIME = "TIMESTAMP";
   private static final String NUMERIC = "DECIMAL(38,18)";
 
-  /** Marks a parameter of {@code +} or {@code -} in a translation from PostgreSQL's dialect. */
+  /** Marks an added or subtracted parameter in a translation from PostgreSQL's dialect. */
   private static final String ADDEND = "pg_op_addend(";
 
   /**
@@ -69,8 +69,13 @@ public final class ParameterTypes {
     for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {
       int first = nextToGuess(sql, types, found);
       String type = guess(connection, sql, first, found);
+      boolean mayFollowOperand =
+          type.equals(NUMBER)
+              || (type.equals(TIME)
+                  && numbered(sql).contains(ADDEND + "$" + first + ", list_extract("));
       types.put(
-          first, type.equals(NUMBER) ? guessNumber(connection, sql, first, types, found) : type);
+          first,
+          mayFollowOperand ? followOperand(connection, sql, first, type, types, found) : type);
       try {
         found = infer(connection, withCasts(sql, types));
       } catch (SQLException wrongGuess) {
@@ -130,11 +135,14 @@ public final class ParameterTypes {
     return number ? NUMBER : time ? TIME : TEXT;
   }
 
-  /** PostgreSQL gives the parameter of {@code n + $1} the type of the other operand. */
-  private static String guessNumber(
+  /**
+   * PostgreSQL types the parameter of {@code n + $1} or {@code array_append} by the other operand.
+   */
+  private static String followOperand(
       DuckDBConnection connection,
       String sql,
       int parameter,
+      String guessed,
       Map<Integer, String> types,
       List<@Nullable String> found) {
     String alone =
@@ -146,14 +154,14 @@ public final class ParameterTypes {
                     : nullOf(
                         types.containsKey(number) ? types.get(number) : found.get(number - 1)));
     if (!alone.contains(ADDEND + "$1,")) {
-      return NUMBER;
+      return guessed;
     }
     try {
       String type = infer(connection, alone.replace(ADDEND + "$1,", "coalesce($1,")).getFirst();
       // The scale of the other operand does not limit that of the parameter.
-      return type == null ? NUMBER : type.startsWith("DECIMAL") ? NUMERIC : type;
+      return type == null ? guessed : type.startsWith("DECIMAL") ? NUMERIC : type;
     } catch (SQLException rejected) {
-      return NUMBER;
+      return guessed;
     }
   }
 
