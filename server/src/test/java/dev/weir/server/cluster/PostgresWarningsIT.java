@@ -523,6 +523,24 @@ class PostgresWarningsIT {
   }
 
   @Test
+  void shouldNotNarrowAnArrayThroughAnUntypedParameter() throws SQLException {
+    warning("CREATE TABLE wallet (m numeric(20, 2)[])");
+    warning("INSERT INTO wallet VALUES ('{12345678901234.56}')");
+    String sql =
+        "UPDATE wallet SET m = array_cat(m, ARRAY[?]) RETURNING m, (array_append(array_append(ARRAY[1], 1.5), ?))[3] = 2.5";
+
+    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
+      statement.setObject(1, "1.5", Types.OTHER);
+      statement.setObject(2, "2.5", Types.OTHER);
+      try (ResultSet row = statement.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("{12345678901234.56,1.50}");
+        assertThat(row.getBoolean(2)).isTrue();
+      }
+    }
+  }
+
+  @Test
   void shouldTypeAppendedParametersByTheInnermostArray() throws SQLException {
     int depth = 30;
     String sql =

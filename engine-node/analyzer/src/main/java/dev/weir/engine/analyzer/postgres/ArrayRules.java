@@ -36,24 +36,24 @@ final class ArrayRules {
 
   /**
    * Marks the parameter of {@code array_append} or {@code array_prepend}, so that it gets the type
-   * of the array's numbers or times. A guessed type would convert every element. Returns null if
-   * the call stays as it is.
+   * of the array's numbers, dates or timestamps. A guessed type would convert every element.
+   * Returns null if the call stays as it is.
    */
   @Nullable Operand extend(Expr.Call call) {
-    List<Operand> arguments = new ArrayList<>(translation.get(call.arguments()));
-    int element = 1 - indexOfArray(call);
-    if (arguments.get(element).kind() != Kind.PARAMETER) {
+    if (!addsParameter(call)) {
       return null;
     }
     Expr innermost = call;
-    while (innermost instanceof Expr.Call inner && isExtension(inner)) {
+    while (innermost instanceof Expr.Call inner && addsParameter(inner)) {
       innermost = inner.arguments().get(indexOfArray(inner));
     }
     // The mark repeats the array, so each level of marks inside it would double the text.
-    if (innermost.findAll(Expr.Call.class).stream().filter(ArrayRules::isExtension).count()
+    if (innermost.findAll(Expr.Call.class).stream().filter(this::addsParameter).count()
         > Operand.REPEATS_MAX) {
       return null;
     }
+    List<Operand> arguments = new ArrayList<>(translation.get(call.arguments()));
+    int element = 1 - indexOfArray(call);
     Operand array = translation.get(innermost);
     Fragment first = Fragment.call("list_extract", array.sql(), Fragment.integer(1));
     arguments.set(
@@ -61,8 +61,10 @@ final class ArrayRules {
     return Operand.of(Fragment.call(call.name(), Operand.sql(arguments)));
   }
 
-  private static boolean isExtension(Expr.Call call) {
-    return call.name().matches("array_(append|prepend)") && call.arguments().size() == 2;
+  private boolean addsParameter(Expr.Call call) {
+    return call.name().matches("array_(append|prepend)")
+        && call.arguments().size() == 2
+        && translation.get(call.arguments().get(1 - indexOfArray(call))).kind() == Kind.PARAMETER;
   }
 
   private static int indexOfArray(Expr.Call extension) {

@@ -31,6 +31,7 @@ final class AssignmentCasts {
 
   private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
 
+  private static final Pattern CONCATENATION = Pattern.compile("(?i)\\|\\||(array|list)_(con)?cat");
   private static final Pattern FLOAT_ARRAY = Pattern.compile("(DOUBLE|FLOAT)\\[");
 
   private static final List<String> FLOATS = List.of("REAL", "FLOAT", "FLOAT4", "FLOAT8", "DOUBLE");
@@ -139,7 +140,9 @@ final class AssignmentCasts {
         return null;
       }
       // The parameter of a || ARRAY[$1] is taken for a float; the cast would cut a to 15 digits.
-      if (isDecimal(element) && !isUnbounded(element) && value.text().contains("||")) {
+      if (isDecimal(element)
+          && !isUnbounded(element)
+          && CONCATENATION.matcher(value.text()).find()) {
         return null;
       }
     }

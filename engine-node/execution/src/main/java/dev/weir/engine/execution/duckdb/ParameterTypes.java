@@ -26,7 +26,9 @@ public final class ParameterTypes {
   private static final String TIME = "TIMESTAMP";
   private static final String NUMERIC = "DECIMAL(38,18)";
 
-  /** Marks an added or subtracted parameter in a translation from PostgreSQL's dialect. */
+  /**
+   * Marks an added, subtracted or appended parameter in a translation from PostgreSQL's dialect.
+   */
   private static final String ADDEND = "pg_op_addend(";
 
   /**
@@ -69,6 +71,7 @@ public final class ParameterTypes {
     for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {
       int first = nextToGuess(sql, types, found);
       String type = guess(connection, sql, first, found);
+      // A timestamp follows only an array's elements, not the operand of + or -.
       boolean mayFollowOperand =
           type.equals(NUMBER)
               || (type.equals(TIME)
