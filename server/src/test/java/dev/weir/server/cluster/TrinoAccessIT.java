@@ -260,7 +260,7 @@ class TrinoAccessIT {
     assertThatThrownBy(() -> grants.issuer().requireEnforcement(client.http(), client.url(), after))
         .isInstanceOfSatisfying(
             WeirException.class,
-            e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_CONFIGURATION))
+            e -> assertThat(e.code()).as(e.getMessage()).isEqualTo(ErrorCode.INVALID_CONFIGURATION))
         .hasMessageContaining("does not enforce Weir's column masks");
   }
 }

@@ -93,7 +93,10 @@ final class EnforcementProbe {
     if (message.contains(probe.expectedError())) {
       return;
     }
-    if (error.isObject() && !error.path("errorType").asText().equals("USER_ERROR")) {
+    // A coordinator that has just started may list no nodes. A probe needs one only after analysis.
+    boolean analyzed =
+        !error.isObject() || error.path("errorName").asText().equals("NO_NODES_AVAILABLE");
+    if (!analyzed && !error.path("errorType").asText().equals("USER_ERROR")) {
       throw unverified(url, message, null);
     }
     throw new WeirException(
@@ -102,7 +105,7 @@ final class EnforcementProbe {
             + url
             + " does not enforce Weir's "
             + probe.subject()
-            + (message.isEmpty() ? "" : ": " + message),
+            + (analyzed ? "" : ": " + message),
         "Configure "
             + TrinoProperties.ACCESS_CONTROL
             + " and "
