@@ -541,6 +541,16 @@ class PostgresWarningsIT {
   }
 
   @Test
+  void shouldConvertAFloatArrayWhoseColumnIsNamedLikeAConcatenation() throws SQLException {
+    warning("CREATE TABLE shelves (m numeric(9, 2)[], list_category float8)");
+    warning("INSERT INTO shelves VALUES (NULL, 1.005)");
+
+    warning("UPDATE shelves SET m = ARRAY[list_category, ?]", 1.005);
+
+    assertThat(run(postgres, "SELECT m FROM shelves")).isEqualTo("m: {1.01,1.01}");
+  }
+
+  @Test
   void shouldTypeAppendedParametersByTheInnermostArray() throws SQLException {
     int depth = 30;
     String sql =

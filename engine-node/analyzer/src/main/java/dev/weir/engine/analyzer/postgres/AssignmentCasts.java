@@ -31,7 +31,8 @@ final class AssignmentCasts {
 
   private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
 
-  private static final Pattern CONCATENATION = Pattern.compile("(?i)\\|\\||(array|list)_(con)?cat");
+  private static final Pattern CONCATENATION =
+      Pattern.compile("(?i)\\|\\||\\b(array|list)_(con)?cat\\b");
   private static final Pattern FLOAT_ARRAY = Pattern.compile("(DOUBLE|FLOAT)\\[");
 
   private static final List<String> FLOATS = List.of("REAL", "FLOAT", "FLOAT4", "FLOAT8", "DOUBLE");
