@@ -12,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.time.LocalDate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -153,6 +154,26 @@ final class PostgresDriver {
       statement.execute("CREATE TABLE edits (a jsonb, b jsonb, CHECK (a <> b))");
       assertThat(statement.getWarnings().getMessage()).contains("compared as text");
       statement.execute("DROP TABLE edits");
+      extendArrays(connection);
+    }
+  }
+
+  /** The type of a parameter must not round the stored elements. */
+  private static void extendArrays(Connection connection) throws SQLException {
+    String sql = "UPDATE tills SET ids = array_append(ids, ?), sums = sums || ? RETURNING *";
+    try (Statement statement = connection.createStatement();
+        PreparedStatement update = connection.prepareStatement(sql)) {
+      statement.execute("CREATE TABLE tills (ids bigint[], sums numeric(20, 2)[])");
+      statement.execute(
+          "INSERT INTO tills VALUES ('{9007199254740993}', '{123456789012345678.56}')");
+      update.setObject(1, "7", Types.OTHER);
+      update.setArray(2, connection.createArrayOf("numeric", new Object[] {1.5}));
+      try (ResultSet row = update.executeQuery()) {
+        row.next();
+        assertThat(row.getString("ids")).isEqualTo("{9007199254740993,7}");
+        assertThat(row.getString("sums")).isEqualTo("{123456789012345678.56,1.50}");
+      }
+      statement.execute("DROP TABLE tills");
     }
   }
 
