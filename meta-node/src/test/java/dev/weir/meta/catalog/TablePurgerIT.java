@@ -244,7 +244,8 @@ class TablePurgerIT {
     assertThat(files()).isEqualTo(all);
     try (TablePurger later =
         TablePurger.start(raft, io, Clock.offset(Clock.systemUTC(), Duration.ofHours(73)))) {
-      TestingGroup.await(this::isNoViewLeft);
+      // A view's record is removed before its files.
+      TestingGroup.await(() -> isNoViewLeft() && files().size() <= retained.size());
       assertThat(files()).isEqualTo(retained);
       assertThat(catalog(later).loadView(TableIdentifier.of("default", "again")).uuid())
           .isEqualTo(registered.uuid());
