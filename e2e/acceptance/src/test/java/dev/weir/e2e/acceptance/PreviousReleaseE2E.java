@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 class PreviousReleaseE2E {
   private static final String UPGRADED = UpgradedStack.NAMESPACE;
   private static final String RESTORED = "upgraded-restored";
+  private static final int BACKUP_TIMEOUT_MINUTES = 6;
   private static final List<Class<? extends WeirResource<?, ?>>> KINDS =
       List.of(
           Table.class,
@@ -118,6 +120,7 @@ class PreviousReleaseE2E {
       writtenBeforeBackup = load.written();
       offsetBeforeBackup = streams.acknowledgedOffset();
       Installation.apply(client, "upgraded-backup.yaml", UPGRADED, Map.of("S3_URL", services.s3()));
+      awaitBackup();
       awaitResources(UPGRADED);
 
       // When
@@ -194,6 +197,22 @@ class PreviousReleaseE2E {
     streams.assertNothingIsLost(restoredWeb, offsetBeforeBackup);
     restoredPolicies.assertJobsRun(restoredAt);
     restoredPolicies.assertUnchanged();
+  }
+
+  /**
+   * The backup Job competes with the load for two cores. It then needs about one minute to start
+   * and two to copy 600 files, which together exceed the timeout of {@link Eventually}.
+   */
+  private void awaitBackup() {
+    client
+        .batch()
+        .v1()
+        .jobs()
+        .inNamespace(UPGRADED)
+        .waitUntilCondition(
+            job -> job != null && job.getStatus().getCompletionTime() != null,
+            BACKUP_TIMEOUT_MINUTES,
+            TimeUnit.MINUTES);
   }
 
   private void changeResources(String title) throws Exception {
