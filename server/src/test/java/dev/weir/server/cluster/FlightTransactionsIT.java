@@ -140,6 +140,8 @@ class FlightTransactionsIT {
           .hasStackTraceContaining("converted to numeric needs more than 18 decimal places");
       assertThat(value(connection, "(x / 3 * 0.9 * 100)::bigint FROM exacts")).isEqualTo(3);
       update(connection, "CREATE DYNAMIC TABLE scaled TARGET_LAG = '1 hour' AS SELECT " + product);
+      assertThatThrownBy(() -> update(connection, "CREATE TABLE fees (n numeric DEFAULT exp(-50))"))
+          .hasStackTraceContaining("cannot send the warning: A value that is converted");
       update(connection, "CREATE SEQUENCE ranks");
       update(connection, "CREATE TABLE ranked (a numeric(10), b numeric)");
       assertThatThrownBy(() -> update(connection, "INSERT INTO ranked VALUES (1, 1e-30)"))
@@ -165,6 +167,27 @@ class FlightTransactionsIT {
       assertThatThrownBy(() -> update(connection, "EXECUTE joined"))
           .hasStackTraceContaining("cannot send the warning: USING");
       assertThat(value(connection, "count(*) FROM exacts")).isOne();
+    }
+  }
+
+  @Test
+  void shouldNotRoundALongThroughAParameterThatIsAdvertisedAsADouble() throws Exception {
+    try (Connection connection = jdbc()) {
+      update(connection, "CREATE TABLE clocks AS SELECT 9007199254740993 AS nanos");
+
+      try (PreparedStatement shift =
+              connection.prepareStatement("UPDATE clocks SET nanos = nanos + ?");
+          PreparedStatement find =
+              connection.prepareStatement("FROM clocks WHERE list_has_any([nanos], [?])")) {
+        shift.setLong(1, 2);
+        assertThat(shift.executeUpdate()).isOne();
+        shift.setLong(1, 9007199254740993L);
+        assertThatThrownBy(shift::executeUpdate).hasStackTraceContaining("may be rounded");
+        find.setLong(1, 9007199254740995L);
+        assertThatThrownBy(find::executeQuery).hasStackTraceContaining("may be rounded");
+      }
+
+      assertThat(value(connection, "nanos FROM clocks")).isEqualTo(9007199254740995L);
     }
   }
 

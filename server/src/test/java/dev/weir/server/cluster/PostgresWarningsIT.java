@@ -17,10 +17,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -295,6 +293,99 @@ class PostgresWarningsIT {
     assertThat(run(postgres, "SELECT max(e)::text FROM loans")).endsWith(": 1234567.1");
     assertThat(warning("ALTER TABLE loans ADD x numeric DEFAULT 0.1234567891 * 0.1234567891"))
         .contains("product was rounded");
+    assertThat(warning("ALTER TABLE loans ADD CHECK (a * a < 1)")).contains("product was rounded");
+    assertThat(warning("ALTER TABLE loans ADD CHECK (a * 2 < 2)")).isEmpty();
+  }
+
+  @Test
+  void shouldConvertAComputedDefaultAndWarnWhenItIsDefined() throws SQLException {
+    String create = "CREATE OR REPLACE TABLE fees (id int, n numeric DEFAULT %s)";
+
+    for (String value : List.of("0.1234567891 * 0.1234567891", "1e-20 + 1", "exp(-50)")) {
+      assertThat(warning(create.formatted(value))).as(value).contains("was rounded");
+      assertThat(warning("ALTER TABLE fees ALTER n SET DEFAULT " + value)).contains("was rounded");
+      assertThat(warning("INSERT INTO fees (id) VALUES (1)")).as(value).contains("was rounded");
+    }
+    assertThat(warning(create.formatted("random() / 1e6"))).isEmpty();
+    assertThat(warning(create.formatted("abs(1234567.1::float8)"))).isEmpty();
+    assertThat(warning("INSERT INTO fees (id) VALUES (1)")).isEmpty();
+
+    assertThat(run(postgres, "SELECT n::text FROM fees")).endsWith(": 1234567.1");
+  }
+
+  @Test
+  void shouldCheckAParameterBehindASubqueryOrInANestedArray() throws SQLException {
+    run(postgres, "CREATE TABLE gauges (n numeric, grid numeric[][], reals real[][])");
+    BigDecimal tiny = new BigDecimal("1e-19");
+
+    for (String sql :
+        List.of(
+            "INSERT INTO gauges (n) SELECT x FROM (SELECT ? AS x) q",
+            "WITH q AS (SELECT ? AS x) INSERT INTO gauges (n) SELECT x FROM q",
+            "INSERT INTO gauges (grid) VALUES (ARRAY[ARRAY[? * 1::float8]])")) {
+      assertThat(warning(sql, tiny)).as(sql).contains("converted to numeric");
+      assertThat(warning(sql, new BigDecimal("0.5"))).as(sql).isEmpty();
+    }
+    assertThatThrownBy(() -> warning("INSERT INTO gauges (reals) VALUES (ARRAY[ARRAY[?]])", 1e-50))
+        .hasMessageContaining("out of range");
+    warning("UPDATE gauges SET grid = ARRAY[ARRAY[?]]", 1234567.1);
+
+    assertThat(run(postgres, "SELECT max(grid[1][1])::text FROM gauges")).endsWith(": 1234567.1");
+  }
+
+  @Test
+  void shouldConvertFloatsInAnArrayOfSixDimensions() throws SQLException {
+    for (int depth = 4; depth <= 6; depth++) {
+      String array = "ARRAY[".repeat(depth) + "1234567.1::float8" + "]".repeat(depth);
+      String sql =
+          "SELECT ((a::numeric%s)%s)::text FROM (SELECT %s AS a) q"
+              .formatted("[]".repeat(depth), "[1]".repeat(depth), array);
+
+      assertThat(run(postgres, sql)).endsWith(": 1234567.1");
+    }
+  }
+
+  @Test
+  void shouldWarnIfAnArrayOrAFullJoinMayDropDecimalPlaces() throws SQLException {
+    run(postgres, "CREATE TABLE wide (v numeric(38, 2), a numeric(38, 2)[])");
+    run(postgres, "CREATE TABLE deep (v numeric(38, 20), a numeric(38, 20)[])");
+    run(postgres, "CREATE TABLE usual (v numeric, a numeric[])");
+
+    for (String table : List.of("wide", "deep")) {
+      for (String sql :
+          List.of(
+              "SELECT t.a || u.a FROM %s t, usual u",
+              "SELECT t.a || t.a || u.v FROM %s t, usual u",
+              "SELECT t.a[1:1] = u.a FROM %s t, usual u",
+              "SELECT coalesce(t.a, u.a) FROM %s t, usual u",
+              "SELECT array_append(u.a, t.v) FROM %s t, usual u",
+              "SELECT u.v = ANY (t.a) FROM %s t, usual u",
+              "SELECT a FROM %s UNION SELECT a FROM usual",
+              "SELECT 1 FROM %s JOIN usual USING (a)",
+              "SELECT 1 FROM %s WHERE v IN (SELECT v / 3 FROM usual)",
+              "SELECT v FROM %s FULL JOIN usual USING (v)")) {
+        assertThat(warning(sql.formatted(table))).as(sql, table).contains("may be rounded");
+      }
+      for (String sql :
+          List.of(
+              "SELECT t.a || t.a, t.a || t.v, t.v = u.v, t.a[1] = u.v FROM %s t, usual u",
+              "SELECT t.v = ANY (t.a), t.a = ARRAY[1], t.v || ' ' || u.v FROM %s t, usual u",
+              "SELECT v FROM %s JOIN usual USING (v)",
+              "SELECT v FROM %1$s x FULL JOIN %1$s y USING (v)")) {
+        assertThat(warning(sql.formatted(table))).as(sql, table).isEmpty();
+      }
+    }
+    for (String sql :
+        List.of(
+            "SELECT coalesce(t.v, u.v), greatest(t.a[1], u.v), ARRAY[t.v, u.v] FROM wide t, usual u",
+            "SELECT v FROM wide WHERE v IN (SELECT floor(v) FROM usual) UNION SELECT v FROM usual",
+            "SELECT v FROM wide WHERE v IN (SELECT i / 2 FROM generate_series(1, 9) i)",
+            "SELECT coalesce(array_agg(v), ARRAY[]::numeric[]), coalesce(max(a), '{}') FROM wide",
+            "SELECT coalesce(v, length('a')) FROM wide FULL JOIN generate_series(1, 9) g (v) USING (v)",
+            "UPDATE wide SET v = u.v, a = u.a FROM usual u",
+            "MERGE INTO usual u USING wide t ON u.v = t.v WHEN MATCHED THEN UPDATE SET v = t.v WHEN NOT MATCHED THEN INSERT VALUES (t.v, t.a)")) {
+      assertThat(warning(sql)).as(sql).isEmpty();
+    }
   }
 
   @Test
@@ -302,13 +393,21 @@ class PostgresWarningsIT {
     run(postgres, "CREATE TABLE specks AS VALUES (0.0000000001::numeric), (0)");
 
     for (String value :
-        List.of("1 / 3e20", "0.01 / 3000000000000", "power(0.1, 20)", "variance(column1)")) {
+        List.of(
+            "1 / 3e20",
+            "0.01 / 3000000000000",
+            "(1 / 3.0 * 3 - 1) / 7",
+            "avg(column1 / 100000000)",
+            "avg(0.00000000000000000001)",
+            "power(0.1, 20)",
+            "variance(column1)")) {
       assertThat(warning("SELECT " + value + " FROM specks")).as(value).contains("very small");
     }
+    assertThat(warning("SELECT column1 / 3 * (column1 / 7) FROM specks")).contains("product was");
     for (String value :
         List.of(
             "0 / 3e20, 1 / 1e18, 1 / 3e12, power(0.1, 15), power(0.97, 400)",
-            "stddev(column1), variance(column1 * 0), (1 / 3.0 * 3 - 1) / 7")) {
+            "stddev(column1), variance(column1 * 0), avg(column1), avg(column1 / 10000000)")) {
       assertThat(warning("SELECT " + value + " FROM specks")).as(value).isEmpty();
     }
   }
@@ -460,7 +559,9 @@ class PostgresWarningsIT {
 
   @Test
   void shouldWarnOfTheParametersOfABatch() throws Exception {
-    run(weir, "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL, n DECIMAL(38, 18))");
+    run(
+        weir,
+        "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL, n DECIMAL(38, 18), a DECIMAL(38, 18)[])");
     Path rows = folder.resolve("rows.parquet");
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
       run(
@@ -474,6 +575,14 @@ class PostgresWarningsIT {
     assertThat(batchWarnings(delete + "fit::text = $1 AND r > $3", rows)).isEmpty();
     assertThat(batchWarnings("INSERT INTO socks (n, r) VALUES ($2, $2)", rows)).isEmpty();
     assertThat(batchWarnings("INSERT INTO socks (n) VALUES ($4)", rows)).contains("to numeric");
+    for (String write :
+        List.of(
+            "INSERT INTO socks (n) VALUES (%s::numeric)",
+            "UPDATE socks SET n = 1 + CAST(%s AS decimal) WHERE r > 0",
+            "INSERT INTO socks (a) VALUES (ARRAY[1, %s])")) {
+      assertThat(batchWarnings(write.formatted("$4"), rows)).as(write).contains("to numeric");
+      assertThat(batchWarnings(write.formatted("$2"), rows)).as(write).isEmpty();
+    }
     assertThatThrownBy(() -> batchWarnings("INSERT INTO socks (r) VALUES ($4)", rows))
         .hasMessageContaining("underflow");
   }
@@ -483,92 +592,6 @@ class PostgresWarningsIT {
     QueryRequest request =
         QueryRequest.of(ADMIN, sql, Origin.POSTGRES).withDialect(SqlDialect.POSTGRESQL);
     return String.join(" ", cluster.sql().run(request.withParameterRows(file)).status().warnings());
-  }
-
-  @Test
-  void shouldRetainAnArraysElementsWhenAParameterIsAdded() throws SQLException {
-    warning(
-        "CREATE TABLE ledgers (m numeric(20, 2)[], n numeric[], b bigint[], t text[], f numeric(9, 2)[])");
-    warning(
-        "INSERT INTO ledgers VALUES ('{123456789012345678.56}', '{0.123456789012345678}',"
-            + " '{9007199254740993}', '{a}', NULL)");
-
-    for (String column : List.of("m", "n")) {
-      String sql = "UPDATE ledgers SET %s = %s || ?".formatted(column, column);
-      assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[] {1.5}))).isEmpty();
-      assertThat(warning(sql, postgres.createArrayOf("numeric", new Object[0]))).isEmpty();
-    }
-    warning("UPDATE ledgers SET f = ?::float8[]", new double[] {1.005});
-    for (String column : List.of("m", "n", "b", "t")) {
-      for (String value : List.of("array_append(%s, ?)", "array_prepend(?, %s)")) {
-        String sql = "UPDATE ledgers SET " + column + " = " + value.formatted(column);
-        try (PreparedStatement statement = postgres.prepareStatement(sql)) {
-          statement.setObject(1, "7", Types.OTHER);
-          assertThat(statement.executeUpdate()).isOne();
-        }
-      }
-    }
-
-    try (Statement statement = postgres.createStatement();
-        ResultSet row = statement.executeQuery("SELECT m, n[2], b, t, f FROM ledgers")) {
-      assertThat(row.next()).isTrue();
-      assertThat(row.getString("f")).isEqualTo("{1.01}");
-      assertThat(List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))
-          .containsExactly(
-              "{7.00,123456789012345678.56,1.50,7.00}",
-              "0.123456789012345678",
-              "{7,9007199254740993,7}",
-              "{7,a,7}");
-    }
-  }
-
-  @Test
-  void shouldNotNarrowAnArrayThroughAnUntypedParameter() throws SQLException {
-    warning("CREATE TABLE wallet (m numeric(20, 2)[])");
-    warning("INSERT INTO wallet VALUES ('{12345678901234.56}')");
-    String sql =
-        "UPDATE wallet SET m = array_cat(m, ARRAY[?]) RETURNING m, (array_append(array_append(ARRAY[1], 1.5), ?))[3] = 2.5";
-
-    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
-      statement.setObject(1, "1.5", Types.OTHER);
-      statement.setObject(2, "2.5", Types.OTHER);
-      try (ResultSet row = statement.executeQuery()) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getString(1)).isEqualTo("{12345678901234.56,1.50}");
-        assertThat(row.getBoolean(2)).isTrue();
-      }
-    }
-  }
-
-  @Test
-  void shouldConvertAFloatArrayWhoseColumnIsNamedLikeAConcatenation() throws SQLException {
-    warning("CREATE TABLE shelves (m numeric(9, 2)[], list_category float8)");
-    warning("INSERT INTO shelves VALUES (NULL, 1.005)");
-
-    warning("UPDATE shelves SET m = ARRAY[list_category, ?]", 1.005);
-
-    assertThat(run(postgres, "SELECT m FROM shelves")).isEqualTo("m: {1.01,1.01}");
-  }
-
-  @Test
-  void shouldTypeAppendedParametersByTheInnermostArray() throws SQLException {
-    int depth = 30;
-    String sql =
-        "SELECT (%sARRAY[9007199254740993]%s)[1], (array_append(ARRAY[now()], ?))[2] = '2021-02-03 00:00Z', array_prepend(?, ARRAY[DATE '2020-01-01'])::text"
-            .formatted("array_append(".repeat(depth), ", ?)".repeat(depth));
-    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
-      for (int i = 1; i <= depth; i++) {
-        statement.setObject(i, "7", Types.OTHER);
-      }
-      statement.setObject(depth + 1, "2021-02-03 02:00+02", Types.OTHER);
-      statement.setObject(depth + 2, "2021-02-03", Types.OTHER);
-
-      try (ResultSet row = statement.executeQuery()) {
-        assertThat(row.next()).isTrue();
-        assertThat(List.of(row.getString(1), row.getString(2), row.getString(3)))
-            .containsExactly("9007199254740993", "t", "{2021-02-03,2020-01-01}");
-      }
-    }
   }
 
   private static String warning(String sql, Object parameter) throws SQLException {

@@ -38,6 +38,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.session.Sequences;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.engine.transaction.ScopeAudit;
 import dev.weir.engine.transaction.TransactionStatements;
 import dev.weir.engine.write.commit.ResubmittedWrites;
@@ -325,7 +326,10 @@ public final class CommandDispatcher implements CommandRunner {
           new CommandOutput(List.of(), writes.run(change, context, progress).rows());
       case DataCommand change -> toOutput(writes.run(change, context, progress));
       case ExportCommand export -> toOutput(writes.export(export, leases, context, progress));
-      case TableCommand change -> catalog.run(change, context, progress);
+      case TableCommand change ->
+          WarningScope.run(
+              warning -> context.checkDifferences(List.of(warning)).forEach(progress::warn),
+              () -> catalog.run(change, context, progress));
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context, progress);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);

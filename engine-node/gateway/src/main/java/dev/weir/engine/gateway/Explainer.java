@@ -78,7 +78,7 @@ final class Explainer {
                 EnginePlan.json(session, parameters),
                 session.plan(),
                 bytesRead,
-                SessionDescription.describe(session).columns(),
+                SessionDescription.listColumns(session),
                 statement.usesNumbers());
           }
           case EXPLAIN_ANALYZE ->
@@ -86,7 +86,7 @@ final class Explainer {
                   run(session, parameters, onTotals),
                   session.plan(),
                   bytesRead,
-                  SessionDescription.describe(session).columns(),
+                  SessionDescription.listColumns(session),
                   statement.usesNumbers());
           case EXPLAIN_PIPELINE ->
               ExplainOutput.pipeline(

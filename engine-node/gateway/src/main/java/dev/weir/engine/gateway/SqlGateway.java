@@ -9,6 +9,7 @@ import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.ModelCatalog;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
@@ -26,6 +27,8 @@ import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.trino.access.TrinoAccess;
@@ -33,6 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
@@ -246,7 +251,15 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public StatementDescription describe(QueryRequest request) {
     ClusterLimits limits = lifecycle.validate(request);
-    return prepared.describe(lifecycle.context(numbered(request), limits), limits);
+    QueryContext context = lifecycle.context(numbered(request), limits);
+    // Only a driver converts its values to the inferred types of the parameters.
+    if (request.origin().kind() != Origin.Kind.FLIGHT_SQL || !request.parameters().isEmpty()) {
+      return prepared.describe(context, limits);
+    }
+    Set<String> warnings = new CopyOnWriteArraySet<>();
+    StatementDescription description =
+        WarningScope.run(warnings::add, () -> prepared.describe(context, limits));
+    return description.withWarnings(List.copyOf(warnings));
   }
 
   @Override

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     cacheable and the origin is {@link Origin#EXPORT}. Not part of the REST API
  * @param tableRoles how a dashboard's filters would apply to each table and view; empty unless the
  *     origin is a dashboard. Not part of the REST API
+ * @param warnings the {@link TypeGuess} warnings about the parameter types; empty unless the origin
+ *     is a SQL driver. Not part of the REST API
  */
 public record StatementDescription(
     String kind,
@@ -30,11 +32,13 @@ public record StatementDescription(
     @Nullable Map<String, List<String>> tableColumns,
     StatementEffect effect,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String resultKey,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TableRoles> tableRoles) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TableRoles> tableRoles,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
   /** Accepts a null effect, because a gateway may still run an earlier release. */
   public StatementDescription {
     effect = effect == null ? StatementEffect.ofEarlierRelease(kind) : effect;
     tableRoles = tableRoles == null ? List.of() : tableRoles;
+    warnings = warnings == null ? List.of() : warnings;
   }
 
   /** Creates a description without a result key. */
@@ -45,16 +49,21 @@ public record StatementDescription(
       List<String> tables,
       @Nullable Map<String, List<String>> tableColumns,
       StatementEffect effect) {
-    this(kind, columns, parameterTypes, tables, tableColumns, effect, null, List.of());
+    this(kind, columns, parameterTypes, tables, tableColumns, effect, null, List.of(), List.of());
   }
 
   public StatementDescription withResultKey(@Nullable String key) {
     return new StatementDescription(
-        kind, columns, parameterTypes, tables, tableColumns, effect, key, tableRoles);
+        kind, columns, parameterTypes, tables, tableColumns, effect, key, tableRoles, warnings);
   }
 
   public StatementDescription withTableRoles(List<TableRoles> roles) {
     return new StatementDescription(
-        kind, columns, parameterTypes, tables, tableColumns, effect, resultKey, roles);
+        kind, columns, parameterTypes, tables, tableColumns, effect, resultKey, roles, warnings);
+  }
+
+  public StatementDescription withWarnings(List<String> found) {
+    return new StatementDescription(
+        kind, columns, parameterTypes, tables, tableColumns, effect, resultKey, tableRoles, found);
   }
 }

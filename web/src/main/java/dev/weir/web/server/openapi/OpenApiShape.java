@@ -100,6 +100,8 @@ public class OpenApiShape implements OASFilter {
       description.removeRequired("resultKey");
       description.removeProperty("tableRoles");
       description.removeRequired("tableRoles");
+      description.removeProperty("warnings");
+      description.removeRequired("warnings");
     }
     List.of(
             "StatementEffect",

@@ -7,7 +7,8 @@ public enum Rounding {
       "value that is converted to numeric",
       "Use a type with more decimal places, or write round(x::numeric, 18) to accept the rounding."),
   /** A result of which fewer than six significant digits remain. */
-  SMALL_RESULT("very small quotient, power or variance", "Cast an operand to double precision.");
+  SMALL_RESULT(
+      "very small quotient, average, power or variance", "Cast an operand to double precision.");
 
   private final String subject;
   private final String hint;

@@ -30,6 +30,22 @@ public record AssignedConstants(
     return parameters == null;
   }
 
+  /** Returns whether the parameters have values, so that their types need not be inferred. */
+  boolean isBound() {
+    return parameters == null || !parameters.isEmpty();
+  }
+
+  /** Returns whether a parameter's value may be a float, which a decimal or real can change. */
+  boolean mayBeFloat(SqlSlice.Parameter parameter) {
+    return isBatch() || listBound(List.of(parameter)).anyMatch(Double.class::isInstance);
+  }
+
+  /** Returns whether a conversion to numeric or real may change the value of a parameter. */
+  boolean mayChange(List<SqlSlice.Parameter> used) {
+    return listBound(used)
+        .anyMatch(value -> value instanceof Double || NumericPlaces.changes(value));
+  }
+
   /**
    * Returns whether a value is a literal, a parameter or an array of them, with no casts other than
    * those to a float or to a numeric without a precision.
@@ -76,13 +92,17 @@ public record AssignedConstants(
   }
 
   private Stream<Object> listValues(TokenSpan value, List<SqlSlice.Parameter> used) {
-    List<@Nullable Object> bound = parameters == null ? List.of() : parameters;
     return Stream.concat(
         value.stream()
             .filter(token -> token.kind() == Token.Kind.NUMBER || token.kind() == Token.Kind.STRING)
             .map(Token::value),
-        used.stream()
-            .filter(parameter -> parameter.index() < bound.size())
-            .flatMap(parameter -> Stream.ofNullable(bound.get(parameter.index()))));
+        listBound(used));
+  }
+
+  private Stream<Object> listBound(List<SqlSlice.Parameter> used) {
+    List<@Nullable Object> bound = parameters == null ? List.of() : parameters;
+    return used.stream()
+        .filter(parameter -> parameter.index() < bound.size())
+        .flatMap(parameter -> Stream.ofNullable(bound.get(parameter.index())));
   }
 }

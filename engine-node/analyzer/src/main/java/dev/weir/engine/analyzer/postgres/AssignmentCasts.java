@@ -2,11 +2,14 @@ package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
 import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,8 @@ final class AssignmentCasts {
   private static final Pattern FLOAT_ARRAY = Pattern.compile("(DOUBLE|FLOAT)\\[");
 
   private static final List<String> FLOATS = List.of("REAL", "FLOAT", "FLOAT4", "FLOAT8", "DOUBLE");
+  private static final List<String> ROUNDING_TYPES =
+      List.of("NUMERIC", "DECIMAL", "REAL", "FLOAT4");
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
   private AssignmentCasts() {}
@@ -124,10 +129,10 @@ final class AssignmentCasts {
    * Returns the type to which a computed value must be cast for its target; null if none. DuckDB
    * would store the float 1234567.1 in a decimal as 1234567.10000000007929856, and 1e-50 in a real
    * as 0.
-   *
-   * @param checked whether {@link AssignedConstants} has checked the value's decimal places
    */
-  static @Nullable String findCast(SqlSlice value, TypeName target, boolean checked) {
+  static @Nullable String findCast(SqlSlice value, TypeName target, AssignedConstants constants) {
+    // The decimal places of a constant are checked without a cast.
+    boolean checked = constants.isConstant(value.tokens());
     if (isDecimal(target)) {
       String text = FragmentRewriter.unwrap(value.tokens()).text();
       return EXACT.matcher(text).matches() && !mayLosePlaces(text, target)
@@ -137,7 +142,7 @@ final class AssignmentCasts {
     TypeName element = findElement(target);
     if (!value.parameters().isEmpty()) {
       // DuckDB could not infer the types of the parameters inside the cast's macros.
-      if (isMultidimensional(target)) {
+      if (isMultidimensional(target) && !constants.isBound()) {
         return null;
       }
       // The parameter of a || ARRAY[$1] is taken for a float; the cast would cut a to 15 digits.
@@ -155,10 +160,40 @@ final class AssignmentCasts {
         : null;
   }
 
+  /** Returns whether a column is a decimal, a real or an array of them. */
+  static boolean canRound(@Nullable TypeName target) {
+    TypeName element = findElement(target);
+    return isDecimal(element) || isReal(element);
+  }
+
+  /**
+   * Lists the parameters of a value that are elements of its array constructor, or operands of a
+   * cast to a decimal or real. {@link Casts} applies no macro to either.
+   */
+  static Stream<SqlSlice> listConverted(SqlSlice value) {
+    TokenSpan tokens = value.tokens();
+    boolean isArray = tokens.is(0, "ARRAY", "[") && tokens.after(1) == tokens.size();
+    return IntStream.range(0, tokens.size())
+        .filter(i -> tokens.get(i).kind() == Token.Kind.PARAMETER)
+        .filter(i -> isConverted(tokens, i, isArray))
+        .mapToObj(i -> value.subSlice(tokens.slice(i, i + 1)));
+  }
+
+  private static boolean isConverted(TokenSpan tokens, int index, boolean isArray) {
+    if (tokens.is(index + 1, ":", ":")) {
+      return tokens.at(index + 3).isWordIn(ROUNDING_TYPES);
+    }
+    if (tokens.is(index + 1, "AS")) {
+      return tokens.at(index + 2).isWordIn(ROUNDING_TYPES);
+    }
+    return isArray
+        && tokens.at(index - 1).isSymbolIn("[,")
+        && tokens.at(index + 1).isSymbolIn(",]");
+  }
+
   /** Returns whether a column of any type {@link #needsCast(String, TypeName) needs a cast}. */
   static boolean mayNeedCast(@Nullable TypeName target) {
-    TypeName element = findElement(target);
-    return isText(target) || isDecimal(element) || isReal(element);
+    return isText(target) || canRound(target);
   }
 
   /** Returns whether a column of a query needs a cast to the type of its target. */

@@ -136,12 +136,16 @@ public final class Assignments {
                     + "\nSELECT * FROM ("
                     + query
                     + "\n) AS weir_source");
+    // The description does not know the values of the parameters.
+    boolean mayChange = constants.mayChange(listParameters(insert));
     List<String> aliases = new ArrayList<>();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < selected.size(); i++) {
       TypeName target = findType(names, i);
       String cast =
-          target != null && AssignmentCasts.needsCast(selected.get(i).type(), target)
+          target != null
+                  && (AssignmentCasts.needsCast(selected.get(i).type(), target)
+                      || (mayChange && AssignmentCasts.canRound(target)))
               ? "::" + AssignmentCasts.nameOf(target)
               : "";
       aliases.add("c" + i);
@@ -153,6 +157,14 @@ public final class Assignments {
           " SELECT " + String.join(", ", items) + " FROM (",
           "\n) AS weir_source (" + String.join(", ", aliases) + ") ");
     }
+  }
+
+  private static List<SqlSlice.Parameter> listParameters(DataCommand.Insert insert) {
+    List<SqlSlice.Parameter> parameters = new ArrayList<>(insert.query().parameters());
+    if (insert.with() != null) {
+      parameters.addAll(insert.with().clause().parameters());
+    }
+    return parameters;
   }
 
   /** Returns no items for a set operation, in which PostgreSQL gives a string the type text. */
@@ -231,33 +243,52 @@ public final class Assignments {
         // Rows of plain literals are not rewritten, so no later step checks this one.
         FloatRange.DOUBLE.requireInside(FragmentRewriter.unwrap(tokens).compact());
       }
-      if (target.get() instanceof TypeName column
-          && AssignmentCasts.findCast(value, column, constants.isConstant(tokens))
-              instanceof String cast) {
-        // A direct cast of ARRAY[a, b] would cast the arrays a and b to scalars.
-        String opening = AssignmentCasts.isMultidimensional(column) ? " coalesce(" : "(";
-        enclose(value, opening, ")::" + cast + " ");
+      if (target.get() instanceof TypeName column) {
+        castComputed(value, column);
       }
-    } else if (constants.isBatch() && !value.parameters().isEmpty()) {
-      checkBatchParameter(value, target.get());
+    } else if (value.parameters().stream().anyMatch(constants::mayBeFloat)) {
+      convertParameter(value, target.get());
     }
   }
 
-  /** A macro may enclose the parameter of a batch, because its type need not be inferred. */
-  private void checkBatchParameter(SqlSlice value, @Nullable TypeName target) {
+  private void castComputed(SqlSlice value, TypeName column) {
+    List<SqlSlice> floats =
+        AssignmentCasts.canRound(column)
+            ? AssignmentCasts.listConverted(value)
+                .filter(parameter -> constants.mayBeFloat(parameter.parameters().getFirst()))
+                .toList()
+            : List.of();
+    String cast =
+        floats.isEmpty()
+            ? AssignmentCasts.findCast(value, column, constants)
+            : AssignmentCasts.nameOf(column);
+    if (cast != null) {
+      // A direct cast of ARRAY[a, b] would cast the arrays a and b to scalars.
+      insert(value.offset(), AssignmentCasts.isMultidimensional(column) ? " coalesce(" : "(");
+      // Inside a call, a parameter is converted like any other value.
+      floats.forEach(parameter -> enclose(parameter, " coalesce(", ")"));
+      insert(value.offset() + value.text().length(), ")::" + cast + " ");
+    }
+  }
+
+  /** A macro may enclose a parameter that has a value, because its type need not be inferred. */
+  private void convertParameter(SqlSlice value, @Nullable TypeName target) {
     TypeName element = AssignmentCasts.findElement(target);
     if (AssignmentCasts.isUnbounded(element)) {
-      enclose(value, "pg_op_watched(", ", " + NumericPlaces.ALL + ")");
-    } else if (AssignmentCasts.isReal(element)) {
+      enclose(value, "pg_op_watched(pg_op_digits(", "), " + NumericPlaces.ALL + ")");
+    } else if (AssignmentCasts.isReal(element) && constants.isBatch()) {
       String macro = AssignmentCasts.isReal(target) ? "pg_op_to_float(" : "pg_op_to_floats(";
       enclose(value, macro, ", NULL::real)");
     }
   }
 
   private void enclose(SqlSlice slice, String before, String after) {
-    int end = slice.offset() + slice.text().length();
-    edits.add(new Edit(slice.offset(), slice.offset(), before));
-    edits.add(new Edit(end, end, after));
+    insert(slice.offset(), before);
+    insert(slice.offset() + slice.text().length(), after);
+  }
+
+  private void insert(int offset, String text) {
+    edits.add(new Edit(offset, offset, text));
   }
 
   /** Adds a USING clause only where a cast differs, because the clause forces a rewrite. */
@@ -293,9 +324,22 @@ public final class Assignments {
   }
 
   private void castDefault(String value, int offset, Supplier<@Nullable TypeName> type) {
-    constants.check(TokenSpan.of(value), List.of(), type);
+    TokenSpan tokens = TokenSpan.of(value);
+    constants.check(tokens, List.of(), type);
     if (findString(value) != null) {
       castString(value, offset, type.get());
+    } else if (tokens.size() > 1
+        && type.get() instanceof TypeName column
+        && AssignmentCasts.canRound(column)
+        && catalog.describe("SELECT " + value).stream()
+            .anyMatch(result -> AssignmentCasts.needsCast(result.type(), column))) {
+      // A cast with a precision reports no rounding, which a random number would cause at random.
+      String cast =
+          tokens.containsWord(List.of("RANDOM")) && AssignmentCasts.isDecimal(column)
+              ? column.name()
+              : AssignmentCasts.nameOf(column);
+      insert(offset, " (");
+      insert(offset + value.length(), ")::" + cast + " ");
     }
   }
 

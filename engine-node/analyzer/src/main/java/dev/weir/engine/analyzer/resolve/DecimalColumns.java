@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class DecimalColumns {
-  /** Bounds the recursion through a chain of views or CTEs. */
+  /** Bounds the recursion through a chain of views, CTEs or calls. */
   private static final int DEPTH_MAX = 200;
 
   record Column(String name, DecimalDigits digits) {}
@@ -50,8 +50,27 @@ final class DecimalColumns {
     return untraced.digits();
   }
 
+  /** Returns whether an estimate errs towards more digits, or else counts only declared ones. */
+  boolean assumesDigits() {
+    return !untraced().equals(DecimalDigits.NONE);
+  }
+
   DecimalDigits estimate(Expr value) {
     return DecimalDigits.estimate(value, values, this);
+  }
+
+  /** Returns the digits of the common type of values. */
+  DecimalDigits estimate(List<Expr> branches) {
+    if (depth == DEPTH_MAX || !values.spend(branches.size())) {
+      return untraced();
+    }
+    depth++;
+    DecimalDigits common = DecimalDigits.NONE;
+    for (Expr branch : branches) {
+      common = common.max(estimate(branch));
+    }
+    depth--;
+    return common;
   }
 
   /** Returns the digits of the column that a name refers to, searching from its SELECT outwards. */
@@ -146,6 +165,20 @@ final class DecimalColumns {
     return groups;
   }
 
+  /** Returns, for each name of USING or NATURAL JOIN, the columns of both operands. */
+  List<List<Column>> pair(FromItem.Join join) {
+    Set<String> shared = listShared(join);
+    Map<String, List<Column>> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (FromItem operand :
+        shared.isEmpty() ? List.<FromItem>of() : List.of(join.left(), join.right())) {
+      list(operand).stream()
+          .filter(column -> shared.contains(column.name()) && !column.equals(untraced))
+          .forEach(
+              column -> named.computeIfAbsent(column.name(), _ -> new ArrayList<>()).add(column));
+    }
+    return List.copyOf(named.values());
+  }
+
   /** Pairs the columns of rows by position. A fully traced row determines their number. */
   List<List<Column>> pair(List<List<Column>> rows) {
     int width =
@@ -205,11 +238,7 @@ final class DecimalColumns {
     if (join.type() == FromItem.JoinType.SEMI || join.type() == FromItem.JoinType.ANTI) {
       return left;
     }
-    Set<String> shared = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    shared.addAll(join.using());
-    if (join.pairing() == FromItem.Pairing.NATURAL) {
-      left.forEach(column -> shared.add(column.name()));
-    }
+    Set<String> shared = listShared(join);
     List<Column> columns = new ArrayList<>(left);
     for (Column right : list(join.right())) {
       if (shared.contains(right.name()) && !right.equals(untraced)) {
@@ -223,6 +252,16 @@ final class DecimalColumns {
       }
     }
     return columns;
+  }
+
+  /** Returns the names of USING, or all names of the left operand of NATURAL JOIN. */
+  private Set<String> listShared(FromItem.Join join) {
+    Set<String> shared = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    shared.addAll(join.using());
+    if (join.pairing() == FromItem.Pairing.NATURAL) {
+      list(join.left()).forEach(column -> shared.add(column.name()));
+    }
+    return shared;
   }
 
   private List<Column> listStored(ResolvedRelation relation) {
@@ -244,9 +283,8 @@ final class DecimalColumns {
         && !call.arguments().isEmpty()
         && call.arguments().getFirst() instanceof Expr.Star star
         && star.columns()) {
-      boolean widens = DecimalDigits.WIDENING.matcher(call.name()).matches();
       return expandStar(star).stream()
-          .map(each -> widens ? new Column(each.name(), each.digits().widen()) : each)
+          .map(each -> new Column(each.name(), each.digits().after(call)))
           .toList();
     }
     String name =

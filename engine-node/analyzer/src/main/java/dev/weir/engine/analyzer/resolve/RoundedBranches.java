@@ -20,19 +20,25 @@ import org.jspecify.annotations.Nullable;
  * Warns where PostgreSQL's dialect gives a decimal with more than 18 decimal places a common type
  * with another number, as in a CASE. DuckDB drops the places that do not fit into 38 digits. If a
  * statement names such a decimal or has a star, a column that cannot be traced is assumed to be
- * one. Stateless.
+ * one. The same applies to more than 20 integer digits in an array, a FULL JOIN or IN with a
+ * subquery, where only declared types count. Stateless.
  */
 public final class RoundedBranches {
   private static final Pattern LONG_SCALE =
       Pattern.compile("\\.\\d{19}|(?i:DECIMAL|NUMERIC)\"?\\(\\d+, ?(19|[23]\\d)\\)");
+  private static final Pattern WIDE_DECIMAL =
+      Pattern.compile("(?i)(DECIMAL|NUMERIC)\"?\\((2[1-9]|3\\d)(, ?\\d)?\\)|\\(3\\d, ?1[0-7]\\)");
   private static final Pattern COMBINING =
       Pattern.compile(
           "greatest|least|list_value|%|&&|pg_op_contains|(pg_)?array_(cat|append|prepend|replace|remove|positions?)");
 
-  private static final Pattern JOINING = Pattern.compile("pg_op_concat|\\|\\|");
+  private static final Pattern JOINING = Pattern.compile("pg_op_concat|\\|\\||nullif");
 
   private static final String HINT =
       " Cast the operands of CASE, COALESCE, UNION, IN, % and the like to one numeric(p, s).";
+
+  private static final String ROUNDED =
+      "A decimal may be rounded to a common type of at most 38 digits." + HINT;
 
   private RoundedBranches() {}
 
@@ -49,8 +55,21 @@ public final class RoundedBranches {
       List<@Nullable Object> parameters) {
     // The refresh of a dynamic table contains the stored form of its query.
     boolean translated = inPostgres || TranslatedSql.occursIn(statement.sql());
-    if (!(translated || resolution.hasTranslatedView())
-        || !hasLongScale(statement, resolution, parameters)) {
+    if (!translated && !resolution.hasTranslatedView()) {
+      return List.of();
+    }
+    if (hasWideDecimal(statement, resolution)) {
+      DecimalColumns declared =
+          new DecimalColumns(
+              resolution.mapReferences(statement, defaultNamespace),
+              new ComparedValues(statement, resolution, parameters),
+              DecimalDigits.NONE);
+      if (listNodes(statement, translated, resolution)
+          .anyMatch(node -> roundsBesideWideDecimal(node, declared))) {
+        return List.of(ROUNDED);
+      }
+    }
+    if (!hasLongScale(statement, resolution, parameters)) {
       return List.of();
     }
     ComparedValues values = new ComparedValues(statement, resolution, parameters);
@@ -64,17 +83,10 @@ public final class RoundedBranches {
             resolution.mapReferences(statement, defaultNamespace),
             values,
             new DecimalDigits(DecimalDigits.DIGITS_MAX - DecimalDigits.UNBOUNDED_SCALE, scaleMax));
-    Stream<ParsedStatement> views =
-        resolution.views().stream()
-            .map(ResolvedView::definition)
-            .filter(ViewDefinition::translated)
-            .map(ViewDefinition::statement);
-    if (Stream.concat(translated ? Stream.of(statement) : Stream.empty(), views)
-        .flatMap(each -> each.root().findAll(Node.class).stream())
+    if (listNodes(statement, translated, resolution)
         .flatMap(node -> listBranches(node, columns).stream())
-        .anyMatch(RoundedBranches::isRounded)) {
-      return List.of(
-          "A decimal with more than 18 decimal places may be rounded to a common type." + HINT);
+        .anyMatch(branches -> isRounded(branches, DecimalDigits.UNBOUNDED_SCALE))) {
+      return List.of(ROUNDED);
     }
     return values.spend(0) || scaleMax == DecimalDigits.UNBOUNDED_SCALE
         ? List.of()
@@ -104,14 +116,45 @@ public final class RoundedBranches {
 
   /** Returns the largest scale of any column of the tables that the statement reads. */
   private static int findStoredScale(Resolution resolution) {
+    return listStored(resolution).mapToInt(DecimalDigits::scale).reduce(0, Math::max);
+  }
+
+  private static boolean hasWideDecimal(ParsedStatement statement, Resolution resolution) {
+    return listStored(resolution).anyMatch(DecimalDigits::isWide)
+        || resolution.texts(statement).anyMatch(WIDE_DECIMAL.asPredicate());
+  }
+
+  /** The translation narrows the operands of the other nodes to 20 integer digits. */
+  private static boolean roundsBesideWideDecimal(Node node, DecimalColumns columns) {
+    return listBranches(node, columns).stream()
+        .filter(
+            branches ->
+                node instanceof Expr.Subquery
+                    || node instanceof FromItem.Join
+                    || hasArray(branches))
+        .anyMatch(branches -> isRounded(branches, 0));
+  }
+
+  /** Lists the nodes of the statement and its views that are in PostgreSQL's dialect. */
+  private static Stream<Node> listNodes(
+      ParsedStatement statement, boolean translated, Resolution resolution) {
+    Stream<ParsedStatement> views =
+        resolution.views().stream()
+            .map(ResolvedView::definition)
+            .filter(ViewDefinition::translated)
+            .map(ViewDefinition::statement);
+    return Stream.concat(translated ? Stream.of(statement) : Stream.empty(), views)
+        .flatMap(each -> each.root().findAll(Node.class).stream());
+  }
+
+  private static Stream<DecimalDigits> listStored(Resolution resolution) {
     return resolution.visible().values().stream()
         .flatMap(
             each ->
                 each instanceof ResolvedSource table
                     ? table.schema().columns().stream()
                     : Stream.empty())
-        .mapToInt(column -> DecimalDigits.of(column.type()).scale())
-        .reduce(0, Math::max);
+        .map(column -> DecimalDigits.of(column.type()));
   }
 
   /** Lists the groups of values to which a node gives a common type. */
@@ -122,17 +165,22 @@ public final class RoundedBranches {
           columns.pair(List.of(columns.list(recursive.anchor()), columns.list(recursive.step())));
       case FromItem.Values values ->
           columns.pair(values.rows().stream().map(columns::listRow).toList());
+      case FromItem.Join join ->
+          // Only FULL JOIN merges single decimals.
+          columns.pair(join).stream()
+              .filter(shared -> join.type() == FromItem.JoinType.FULL || hasArray(shared))
+              .toList();
       case Expr.Case choice -> List.of(columns.listRow(choice.results()));
       case Expr.Operation(_, Operator operator, List<Expr> operands)
           when operator == Operator.COALESCE || operator == Operator.ARRAY ->
           List.of(columns.listRow(operands));
       case Expr.Operation(_, Operator operator, List<Expr> operands)
-          when operator.isComparison() && hasArray(operands) ->
-          List.of(columns.listRow(operands));
-      case Expr.Call call
-          when COMBINING.matcher(call.name()).matches()
-              || (JOINING.matcher(call.name()).matches() && hasArray(call.arguments())) ->
+          when operator.isComparison() || operator == Operator.BETWEEN || operator == Operator.IN ->
+          listArrays(operands, columns);
+      case Expr.Call call when COMBINING.matcher(call.name()).matches() ->
           List.of(columns.listRow(call.arguments()));
+      case Expr.Call call when JOINING.matcher(call.name()).matches() ->
+          listArrays(call.arguments(), columns);
       case Expr.Subquery any when any.operand() instanceof Expr operand -> {
         List<Expr> fields =
             operand instanceof Expr.Call row && row.name().equals("row")
@@ -144,19 +192,18 @@ public final class RoundedBranches {
     };
   }
 
-  /**
-   * Returns whether an operand builds an array. Single decimals are compared and joined exactly.
-   */
-  private static boolean hasArray(List<Expr> operands) {
-    return operands.stream()
-        .map(Expr::unwidened)
-        .anyMatch(
-            operand ->
-                (operand instanceof Expr.Operation array && array.operator() == Operator.ARRAY)
-                    || (operand instanceof Expr.Call call && call.name().equals("array_agg")));
+  /** Lists the operands if one is an array. Single decimals are compared and joined exactly. */
+  private static List<List<Column>> listArrays(List<Expr> operands, DecimalColumns columns) {
+    List<Column> row = columns.listRow(operands);
+    return hasArray(row) ? List.of(row) : List.of();
   }
 
-  private static boolean isRounded(List<Column> branches) {
+  private static boolean hasArray(List<Column> operands) {
+    return operands.stream().anyMatch(operand -> operand.digits().array());
+  }
+
+  /** Returns whether the common type has too few digits for more than {@code scale} places. */
+  private static boolean isRounded(List<Column> branches, int scale) {
     List<DecimalDigits> decimals =
         branches.stream()
             .map(Column::digits)
@@ -164,7 +211,7 @@ public final class RoundedBranches {
             .toList();
     DecimalDigits common = decimals.stream().reduce(DecimalDigits.NONE, DecimalDigits::max);
     return decimals.size() > 1
-        && common.scale() > DecimalDigits.UNBOUNDED_SCALE
+        && common.scale() > scale
         && common.whole() + common.scale() > DecimalDigits.DIGITS_MAX;
   }
 }

@@ -21,7 +21,11 @@ public final class RoundedParameters {
     boolean rounded =
         !parameters.isEmpty()
             && statement.root().findAll(Expr.Cast.class).stream()
-                .filter(cast -> DecimalDigits.of(cast.type()).equals(DecimalDigits.UNBOUNDED))
+                .filter(
+                    cast ->
+                        DecimalDigits.of(cast.type())
+                            .withArray(false)
+                            .equals(DecimalDigits.UNBOUNDED))
                 .anyMatch(cast -> changes(cast, values.findValue(cast.operand())));
     return rounded ? List.of(Rounding.CONVERSION.warning()) : List.of();
   }

@@ -243,9 +243,18 @@ CREATE MACRO pg_op_digits(x) AS
 
 CREATE MACRO pg_op_digits_list(x) AS list_transform(x, lambda _pg_float: pg_op_digits(_pg_float));
 
+CREATE MACRO pg_op_digits_matrix(x) AS list_transform(x, lambda _pg_row: pg_op_digits_list(_pg_row));
+
+CREATE MACRO pg_op_digits_cube(x) AS list_transform(x, lambda _pg_plane: pg_op_digits_matrix(_pg_plane));
+
+-- An array of PostgreSQL has at most six dimensions.
 CREATE MACRO pg_op_digits_each_as(tag STRUCT(depth1 BOOL), x) AS pg_op_digits_list(x),
-  (tag STRUCT(depth2 BOOL), x) AS list_transform(x, lambda _pg_row: pg_op_digits_list(_pg_row)),
-  (tag STRUCT(depth3 BOOL), x) AS list_transform(x, lambda _pg_plane: list_transform(_pg_plane, lambda _pg_row: pg_op_digits_list(_pg_row))),
+  (tag STRUCT(depth2 BOOL), x) AS pg_op_digits_matrix(x),
+  (tag STRUCT(depth3 BOOL), x) AS pg_op_digits_cube(x),
+  (tag STRUCT(depth4 BOOL), x) AS list_transform(x, lambda _pg_3: pg_op_digits_cube(_pg_3)),
+  (tag STRUCT(depth5 BOOL), x) AS list_transform(x, lambda _pg_4: list_transform(_pg_4, lambda _pg_3: pg_op_digits_cube(_pg_3))),
+  (tag STRUCT(depth6 BOOL), x) AS
+    list_transform(x, lambda _pg_5: list_transform(_pg_5, lambda _pg_4: list_transform(_pg_4, lambda _pg_3: pg_op_digits_cube(_pg_3)))),
   (tag, x) AS x;
 
 CREATE MACRO pg_op_digits_each_kind(type_name) AS
@@ -339,7 +348,8 @@ CREATE MACRO pg_op_sum(total, sample) AS
   cast_to_type(total, coalesce(replace_type(sample, NULL::BIGINT, NULL::HUGEINT), 0::BIGINT) + 0);
 
 -- The divisor is a count, so this needs fewer tests of types than pg_op_divide_once.
-CREATE MACRO pg_op_average_as(tag STRUCT(matches BOOL), total, n) AS total / n, (tag, total, n) AS pg_op_decimal_quotient(total, n);
+CREATE MACRO pg_op_average_as(tag STRUCT(matches BOOL), total, n) AS total / n,
+  (tag, total, n) AS pg_op_significant_quotient(pg_op_decimal_quotient(total, n), total, n);
 
 CREATE MACRO pg_op_average(total, n) AS
   invoke(lambda _pg_a, _pg_b: pg_op_average_as(pg_op_tag_if(_pg_a, '^DOUBLE'), _pg_a, _pg_b), total, n);

@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.engine.session.WarningScope;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token.Kind;
 import java.sql.ParameterMetaData;
@@ -37,6 +38,11 @@ public final class ParameterTypes {
    */
   private static final int GUESSES_MAX = 50;
 
+  /**
+   * @param guesses the types that DuckDB did not infer, by one-based parameter number
+   */
+  private record Inference(List<String> types, Map<Integer, String> guesses) {}
+
   private ParameterTypes() {}
 
   /**
@@ -47,11 +53,27 @@ public final class ParameterTypes {
    */
   public static List<String> find(
       DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
+    return inferAll(connection, sql, known).types();
+  }
+
+  /** Like {@link #find}, and warns in a {@link WarningScope} if a guess can change a value. */
+  public static List<String> findForClient(
+      DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
+    Inference inference = inferAll(connection, sql, known);
+    WarningScope.find()
+        .ifPresent(
+            scope ->
+                GuessedTypes.warnings(connection, sql, known, inference.guesses()).forEach(scope));
+    return inference.types();
+  }
+
+  private static Inference inferAll(
+      DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
     ListParameters lists = ListParameters.of(numbered(sql), known.keySet());
     if (!lists.isEmpty()) {
       try {
         Map<Integer, String> all = new HashMap<>(known);
-        all.putAll(lists.types(findScalars(connection, lists.asComparisons(), known)));
+        all.putAll(lists.types(findScalars(connection, lists.asComparisons(), known).types()));
         return findScalars(connection, sql, all);
       } catch (SQLException otherMeaning) {
         // The statement may still be valid with other types.
@@ -64,7 +86,7 @@ public final class ParameterTypes {
     return replaceParameters(sql, number -> "$" + number);
   }
 
-  private static List<String> findScalars(
+  private static Inference findScalars(
       DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
     Map<Integer, String> types = new HashMap<>(known);
     List<@Nullable String> found = infer(connection, known.isEmpty() ? sql : withCasts(sql, types));
@@ -83,10 +105,12 @@ public final class ParameterTypes {
         found = infer(connection, withCasts(sql, types));
       } catch (SQLException wrongGuess) {
         // The guess was wrong but the statement is valid, so the untyped parameters stay VARCHAR.
+        types.remove(first);
         break;
       }
     }
-    return found.stream().map(type -> type == null ? TEXT : type).toList();
+    types.keySet().removeAll(known.keySet());
+    return new Inference(found.stream().map(type -> type == null ? TEXT : type).toList(), types);
   }
 
   /** Addends come first, because one in WHERE hides the types of all those in the select list. */
@@ -103,8 +127,16 @@ public final class ParameterTypes {
     return found.indexOf(null) + 1;
   }
 
-  /** Returns the query with its parameters cast to the given types. */
-  public static String withCasts(String sql, Map<Integer, String> types) {
+  /** Returns the query with its parameters cast to the types that {@link #find} returned. */
+  public static String withCasts(String sql, List<String> types) {
+    Map<Integer, String> byNumber = new HashMap<>();
+    for (int i = 0; i < types.size(); i++) {
+      byNumber.put(i + 1, types.get(i));
+    }
+    return withCasts(sql, byNumber);
+  }
+
+  private static String withCasts(String sql, Map<Integer, String> types) {
     return replaceParameters(
         sql,
         number ->

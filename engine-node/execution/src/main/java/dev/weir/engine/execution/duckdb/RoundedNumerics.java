@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoundedNumerics {
   private static final Pattern WATCHED =
-      Pattern.compile("pg_op_((multiply|divide)(_once)?|power|statistic|watched(_doubles)?)\\(");
+      Pattern.compile(
+          "pg_op_((multiply|divide)(_once)?|power|average|statistic|watched(_doubles)?)\\(");
 
   private RoundedNumerics() {}
 
@@ -34,7 +35,7 @@ public final class RoundedNumerics {
   public static @Nullable RoundingWatch watch(
       Connection connection, String sql, QueryContext context) throws SQLException {
     Consumer<Rounding> listener = findListener(context).orElse(null);
-    if (listener == null || !WATCHED.matcher(sql).find() || isWatched(connection)) {
+    if (listener == null || !mayRound(sql) || isWatched(connection)) {
       return null;
     }
     RoundingWatch watch = RoundingWatch.open(listener);
@@ -69,11 +70,16 @@ public final class RoundedNumerics {
         FunctionException.NOT_SUPPORTED, cause.refusal() + ", and " + reason, cause.hint());
   }
 
-  static boolean mayRound(ParsedStatement statement, Resolution resolution) {
-    return resolution.texts(statement).anyMatch(WATCHED.asPredicate());
+  public static boolean mayRound(String sql) {
+    return WATCHED.matcher(sql).find();
   }
 
-  static void set(Connection connection, RoundingWatch watch) throws SQLException {
+  static boolean mayRound(ParsedStatement statement, Resolution resolution) {
+    return resolution.texts(statement).anyMatch(RoundedNumerics::mayRound);
+  }
+
+  /** Makes the connection's later statements report to a watch. */
+  public static void set(Connection connection, RoundingWatch watch) throws SQLException {
     DuckEngine.execute(connection, "SET VARIABLE weir_rounding = " + watch.id());
   }
 }

@@ -10,7 +10,6 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,18 @@ public final class SessionDescription {
 
   private SessionDescription() {}
 
-  /** Like {@link #describe(DuckSession, List)}, assuming parameter values of the inferred types. */
-  public static StatementDescription describe(DuckSession session) {
-    return describe(session, List.of());
+  /** Returns the result columns, assuming parameter values of the inferred types. */
+  public static List<ResultColumn> listColumns(DuckSession session) {
+    try {
+      PreparedStatement statement = session.prepared();
+      List<String> types =
+          statement.getParameterMetaData().getParameterCount() == 0
+              ? List.of()
+              : ParameterTypes.find(session.connection(), session.sql(), Map.of());
+      return columns(session, statement, types);
+    } catch (SQLException e) {
+      throw session.failure(e);
+    }
   }
 
   /**
@@ -42,7 +50,7 @@ public final class SessionDescription {
       List<String> types =
           count == 0
               ? List.of()
-              : ParameterTypes.find(session.connection(), session.sql(), Map.of());
+              : ParameterTypes.findForClient(session.connection(), session.sql(), Map.of());
       List<String> tables = session.tables().stream().map(PinnedTable::name).toList();
       List<ResultColumn> columns =
           count > 0 && parameters.size() == count
@@ -65,12 +73,8 @@ public final class SessionDescription {
     if (types.isEmpty() || !isUnresolved(meta)) {
       return columns(meta);
     }
-    Map<Integer, String> byNumber = new HashMap<>();
-    for (int i = 0; i < types.size(); i++) {
-      byNumber.put(i + 1, types.get(i));
-    }
     List<ResultColumn> untyped = columns(session, Collections.nCopies(types.size(), null));
-    String sql = ParameterTypes.withCasts(session.sql(), byNumber);
+    String sql = ParameterTypes.withCasts(session.sql(), types);
     try (PreparedStatement typed = session.connection().prepareStatement(sql)) {
       return withNames(columns(typed.getMetaData()), untyped);
     } catch (SQLException wrongGuess) {

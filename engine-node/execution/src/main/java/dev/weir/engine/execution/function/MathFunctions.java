@@ -61,7 +61,8 @@ final class MathFunctions {
     if (rounded.compareTo(exact) == 0) {
       return rounded.toPlainString();
     }
-    if (rounded.precision() < PRODUCT_DIGITS_MIN) {
+    boolean small = rounded.precision() < PRODUCT_DIGITS_MIN;
+    if (small) {
       // Statistics multiply small differences of quotients, which may be mere rounding errors.
       boolean mayBeQuotient = a.scale() == QUOTIENT_SCALE || b.scale() == QUOTIENT_SCALE;
       if (!mayBeQuotient || (rounded.signum() == 0 && !looksRounded(a) && !looksRounded(b))) {
@@ -74,17 +75,16 @@ final class MathFunctions {
                 : "Cast a factor to numeric to accept the rounding, or to double precision.");
       }
     }
-    if (!looksRounded(a) && !looksRounded(b)) {
+    if (small || (!looksRounded(a) && !looksRounded(b))) {
       RoundingWatch.report(watch, Rounding.PRODUCT);
     }
     return rounded.toPlainString();
   }
 
-  /** Reports a small quotient unless it is exact, or its dividend may be a mere rounding error. */
+  /** Reports a small quotient unless it is exact. */
   static void reportSmallQuotient(String dividend, String divisor, long watch) {
-    BigDecimal a = decimal(dividend);
     BigDecimal restored = new BigDecimal(quotient(dividend, divisor)).multiply(decimal(divisor));
-    if (restored.compareTo(a) != 0 && !looksRounded(a)) {
+    if (restored.compareTo(decimal(dividend)) != 0) {
       RoundingWatch.report(watch, Rounding.SMALL_RESULT);
     }
   }

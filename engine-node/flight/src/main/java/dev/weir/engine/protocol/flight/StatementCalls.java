@@ -196,6 +196,9 @@ final class StatementCalls {
                 + "for updates.");
       }
       if (batch.getRowCount() == 1) {
+        if (statement.hasLossyGuess()) {
+          FlightParameters.row(batch, 0).forEach(FlightParameters::requireUnrounded);
+        }
         statement.bind(FlightParameters.pack(batch), columns(scope, statement, batch));
       }
     }
@@ -294,7 +297,10 @@ final class StatementCalls {
     long changed = 0;
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
-        List<@Nullable Object> values = FlightParameters.row(batch, row);
+        List<@Nullable Object> values =
+            statement.hasLossyGuess()
+                ? FlightParameters.rowWithIntegers(batch, row)
+                : FlightParameters.row(batch, row);
         changed += execute(scope, sql, parsed, () -> request(scope, statement, values));
       }
     } while (rows.next());
@@ -424,7 +430,8 @@ final class StatementCalls {
     return parse(request).result().returnsRows()
         ? full
         : new StatementDescription(
-            full.kind(), List.of(), full.parameterTypes(), List.of(), null, full.effect());
+                full.kind(), List.of(), full.parameterTypes(), List.of(), null, full.effect())
+            .withWarnings(full.warnings());
   }
 
   private <T> T recordingRefusal(QueryRequest request, Function<QueryRequest, T> step) {

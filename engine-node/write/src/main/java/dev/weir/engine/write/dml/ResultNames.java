@@ -11,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -43,9 +42,7 @@ final class ResultNames {
 
   private static List<String> assumed(SqlSession session) throws SQLException {
     List<String> types = ParameterTypes.find(session.connection(), session.sql(), Map.of());
-    Map<Integer, String> byNumber = new HashMap<>();
-    types.forEach(type -> byNumber.put(byNumber.size() + 1, type));
-    String sql = ParameterTypes.withCasts(session.sql(), byNumber);
+    String sql = ParameterTypes.withCasts(session.sql(), types);
     try (PreparedStatement statement = session.connection().prepareStatement(sql)) {
       ResultSetMetaData columns = statement.getMetaData();
       List<String> names = new ArrayList<>();

@@ -102,7 +102,7 @@ public final class ReturningQuery {
   public List<ResultColumn> describe() {
     ComposedSql text = text();
     try (SqlSession session = sessions.openEmpty(context, text.text())) {
-      return SessionDescription.describe((DuckSession) session).columns();
+      return SessionDescription.listColumns((DuckSession) session);
     } catch (WeirException failure) {
       throw text.mapPosition(failure);
     }

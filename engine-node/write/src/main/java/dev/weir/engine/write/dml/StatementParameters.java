@@ -201,7 +201,7 @@ public final class StatementParameters {
 
   private static List<String> types(SqlSession session, Map<Integer, String> known) {
     try {
-      return ParameterTypes.find(session.connection(), session.sql(), known);
+      return ParameterTypes.findForClient(session.connection(), session.sql(), known);
     } catch (SQLException failure) {
       throw session.failure(failure);
     }

@@ -10,7 +10,10 @@ import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
+import dev.weir.engine.execution.duckdb.RoundedNumerics;
+import dev.weir.engine.execution.function.RoundingWatch;
 import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
@@ -23,6 +26,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -39,6 +43,7 @@ public final class DefaultExpressions {
   public static final int LENGTH_MAX = 4_096;
 
   private static final int CACHED_MAX = 2_000;
+  private static final String SEQUENCE_SAMPLE = "CAST(1 AS BIGINT)";
   private static final String RULE =
       "A default is a constant, or an expression of constants and functions such as now() or"
           + " uuid(). It cannot refer to columns, tables, parameters or the session.";
@@ -84,7 +89,10 @@ public final class DefaultExpressions {
     }
   }
 
-  /** Validates an expression like {@link #sql}. */
+  /**
+   * Validates an expression like {@link #sql}. In a {@link WarningScope}, it also warns if the
+   * value is rounded, because a Stream that uses the default cannot.
+   */
   public static void require(
       String column, Type type, @Nullable LogicalType logical, String expression) {
     if (Identity.find(expression).isPresent()) {
@@ -96,6 +104,27 @@ public final class DefaultExpressions {
           "Create a table with such a column, and copy the rows with INSERT … SELECT.");
     }
     var unused = sql(column, type, logical, expression);
+    if (RoundedNumerics.mayRound(expression)) {
+      WarningScope.find().ifPresent(scope -> listWarnings(expression).forEach(scope));
+    }
+  }
+
+  private static List<String> listWarnings(String expression) {
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    try (SandboxedDuckDb duck = SandboxedDuckDb.start();
+        Statement statement = duck.connection().createStatement();
+        RoundingWatch watch = RoundingWatch.open(cause -> warnings.add(cause.warning()))) {
+      String sql = duck.parseDefault("SELECT " + enclosed(expression)).selectedSql();
+      String sample = SequenceCalls.replaceCalls(sql, _ -> SEQUENCE_SAMPLE);
+      var unused =
+          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class))
+              .installFor(sample);
+      RoundedNumerics.set(duck.connection(), watch);
+      statement.execute("CREATE TABLE probe AS SELECT " + sample + " AS value");
+      return warnings;
+    } catch (SQLException failure) {
+      throw rejected(failure);
+    }
   }
 
   /**
@@ -182,7 +211,7 @@ public final class DefaultExpressions {
       requireSelfContained(parsed.root(), false);
       String sql = parsed.selectedSql();
       LogicalType logical = typed.logical();
-      String sample = SequenceCalls.replaceCalls(sql, _ -> "CAST(1 AS BIGINT)");
+      String sample = SequenceCalls.replaceCalls(sql, _ -> SEQUENCE_SAMPLE);
       if (SequenceCalls.occurIn(sample)) {
         throw notAllowed("nextval without a literal name");
       }

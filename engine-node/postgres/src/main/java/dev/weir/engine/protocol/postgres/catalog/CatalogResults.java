@@ -39,9 +39,7 @@ final class CatalogResults {
 
   static PgDescription describe(DuckDBConnection connection, String sql) throws SQLException {
     List<String> types = ParameterTypes.find(connection, sql, Map.of());
-    Map<Integer, String> byNumber = new HashMap<>();
-    types.forEach(type -> byNumber.put(byNumber.size() + 1, type));
-    String typed = ParameterTypes.withCasts(sql, byNumber);
+    String typed = ParameterTypes.withCasts(sql, types);
     try (PreparedStatement statement = connection.prepareStatement(typed)) {
       ResultSetMetaData meta = statement.getMetaData();
       List<PgColumn> columns = new ArrayList<>();

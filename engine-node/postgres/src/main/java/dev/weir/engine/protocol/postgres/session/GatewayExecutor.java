@@ -41,7 +41,8 @@ public final class GatewayExecutor implements StatementExecutor {
         gateway.describe(toGateway(request, translate(request).sql()));
     return new PgDescription(
         description.parameterTypes().stream().map(PgType::of).toList(),
-        description.columns().stream().map(PgColumn::of).toList());
+        description.columns().stream().map(PgColumn::of).toList(),
+        description.warnings());
   }
 
   @Override

@@ -90,6 +90,7 @@ final class PortalRunner {
   Portal bind(Prepared statement, List<PgValue> values, @Nullable Formats formats)
       throws IOException {
     Formats chosen = Objects.requireNonNullElse(formats, Formats.TEXT);
+    resolve(statement).warnings().forEach(session::warn);
     return switch (statement.statement()) {
       case ClientStatement.Execute execute -> {
         Prepared named = resolve(statement);
@@ -146,6 +147,9 @@ final class PortalRunner {
               new PgDescription(List.of(), cursors.describe(fetch));
           default -> new PgDescription(List.of(), List.of());
         };
+    if (prepared.hasUnknownTypes()) {
+      prepared.warnOfTypes(description.warnings());
+    }
     prepared.infer(description.parameterTypes());
     return description.columns();
   }

@@ -35,6 +35,7 @@ final class Prepared {
   private final int[] oids;
   private @Nullable List<PgColumn> columns;
   private boolean described;
+  private List<String> warnings = List.of();
 
   /**
    * Creates the statement.
@@ -91,6 +92,15 @@ final class Prepared {
         oids[i] = (i < types.size() ? types.get(i) : PgType.TEXT).oid();
       }
     }
+  }
+
+  /** Returns the warnings about the inferred types, which apply to every execution. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  void warnOfTypes(List<String> found) {
+    warnings = found;
   }
 
   /** Returns the result columns that the client received last; null if it received none. */
