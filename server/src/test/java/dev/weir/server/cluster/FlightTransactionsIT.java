@@ -173,21 +173,24 @@ class FlightTransactionsIT {
   @Test
   void shouldNotRoundALongThroughAParameterThatIsAdvertisedAsADouble() throws Exception {
     try (Connection connection = jdbc()) {
-      update(connection, "CREATE TABLE clocks AS SELECT 9007199254740993 AS nanos");
+      update(connection, "CREATE TABLE clocks AS SELECT 9007199254740993 AS nanos, 0::DOUBLE AS d");
 
       try (PreparedStatement shift =
-              connection.prepareStatement("UPDATE clocks SET nanos = nanos + ?");
-          PreparedStatement find =
-              connection.prepareStatement("FROM clocks WHERE list_has_any([nanos], [?])")) {
+              connection.prepareStatement("UPDATE clocks SET nanos = nanos + ?, d = ? * ?");
+          PreparedStatement find = connection.prepareStatement("FROM clocks WHERE nanos + ? = ?")) {
         shift.setLong(1, 2);
+        shift.setDouble(2, 5e9);
+        shift.setDouble(3, 1e17);
         assertThat(shift.executeUpdate()).isOne();
+        shift.execute();
         shift.setLong(1, 9007199254740993L);
         assertThatThrownBy(shift::executeUpdate).hasStackTraceContaining("may be rounded");
-        find.setLong(1, 9007199254740995L);
+        find.setLong(1, 2);
+        find.setLong(2, 9007199254740995L);
         assertThatThrownBy(find::executeQuery).hasStackTraceContaining("may be rounded");
       }
 
-      assertThat(value(connection, "nanos FROM clocks")).isEqualTo(9007199254740995L);
+      assertThat(value(connection, "nanos FROM clocks")).isEqualTo(9007199254740997L);
     }
   }
 

@@ -60,6 +60,7 @@ class PostgresParameterTypesIT {
             "INSERT INTO meters (id) SELECT x + id FROM meters, (SELECT ? + 1 AS x)",
             "SELECT 1 FROM meters WHERE id = ? + 1",
             "SELECT 1 FROM meters WHERE id + ? = ?",
+            "SELECT id + ?, p * ? + d FROM meters",
             "SELECT list_transform(ids, lambda x: x + ?) FROM meters")) {
       assertThat(untypedWarning(weir, sql, "1")).as(sql).contains("as double precision");
     }
@@ -74,6 +75,9 @@ class PostgresParameterTypesIT {
         .contains("as double precision");
     assertThat(untypedWarning(postgres, "SELECT id + ?, m * ? FROM meters", "1")).isEmpty();
     assertThat(warning("UPDATE meters SET d = d RETURNING ids || ARRAY[?]", 1L)).isEmpty();
+    assertThat(
+            untypedWarning(weir, "UPDATE meters SET d = d * ?, p = p + ?, i = ?, id = id + ?", "1"))
+        .startsWith("The parameter $4 ");
     String append = "SELECT list_append(%s, ?) FROM meters";
     String time = "2021-02-03 02:00+02";
     assertThat(untypedWarning(weir, append.formatted("seen"), time)).contains("its offset");

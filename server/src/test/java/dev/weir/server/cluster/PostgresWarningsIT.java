@@ -362,7 +362,9 @@ class PostgresWarningsIT {
               "SELECT u.v = ANY (t.a) FROM %s t, usual u",
               "SELECT a FROM %s UNION SELECT a FROM usual",
               "SELECT 1 FROM %s JOIN usual USING (a)",
-              "SELECT 1 FROM %s WHERE v IN (SELECT v / 3 FROM usual)",
+              "SELECT 1 FROM %s WHERE v IN (SELECT sum(v) / 3 FROM usual)",
+              "SELECT 1 FROM %s WHERE v > ALL (SELECT avg(i) FROM generate_series(1, 2) i)",
+              "SELECT a || power(1.5, 3) FROM %s",
               "SELECT v FROM %s FULL JOIN usual USING (v)")) {
         assertThat(warning(sql.formatted(table))).as(sql, table).contains("may be rounded");
       }
@@ -396,8 +398,8 @@ class PostgresWarningsIT {
         List.of(
             "1 / 3e20",
             "0.01 / 3000000000000",
-            "(1 / 3.0 * 3 - 1) / 7",
-            "avg(column1 / 100000000)",
+            "0.000000000000001234::numeric / 7",
+            "avg(column1 * 0.00001001)",
             "avg(0.00000000000000000001)",
             "power(0.1, 20)",
             "variance(column1)")) {
@@ -406,6 +408,7 @@ class PostgresWarningsIT {
     assertThat(warning("SELECT column1 / 3 * (column1 / 7) FROM specks")).contains("product was");
     for (String value :
         List.of(
+            "(1 / 3.0 * 3 - 1) / 7, (1 - 1 / 3.0 * 3) * 0.5, (1 / 3.0 * 3000 - 1000) / 3000",
             "0 / 3e20, 1 / 1e18, 1 / 3e12, power(0.1, 15), power(0.97, 400)",
             "stddev(column1), variance(column1 * 0), avg(column1), avg(column1 / 10000000)")) {
       assertThat(warning("SELECT " + value + " FROM specks")).as(value).isEmpty();

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * types of its parameters. It applies to the sessions that its thread opens. Stateless.
  */
 public final class WarningScope {
-  private static final ScopedValue<Consumer<String>> CURRENT = ScopedValue.newInstance();
+  private static final ScopedValue<Optional<Consumer<String>>> CURRENT = ScopedValue.newInstance();
 
   private WarningScope() {}
 
@@ -19,11 +19,16 @@ public final class WarningScope {
    */
   public static <T, X extends Exception> T run(
       Consumer<String> warnings, ScopedValue.CallableOp<T, X> statement) throws X {
-    return ScopedValue.where(CURRENT, warnings).call(statement);
+    return ScopedValue.where(CURRENT, Optional.of(warnings)).call(statement);
+  }
+
+  /** Runs an internal query outside the current scope. */
+  public static <T, X extends Exception> T suspend(ScopedValue.CallableOp<T, X> query) throws X {
+    return ScopedValue.where(CURRENT, Optional.empty()).call(query);
   }
 
   /** Returns the receiver of the current thread's scope. */
   public static Optional<Consumer<String>> find() {
-    return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+    return CURRENT.orElse(Optional.empty());
   }
 }

@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.postgres.Assignments;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.WarningScope;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -49,9 +50,9 @@ record AssignmentCatalog(
   @Override
   public List<ResultColumn> describe(String query) {
     try {
-      return describer
-          .apply(context.withRequest(context.request().withSql(query)).withParameters(List.of()))
-          .columns();
+      QueryContext inner =
+          context.withRequest(context.request().withSql(query)).withParameters(List.of());
+      return WarningScope.suspend(() -> describer.apply(inner)).columns();
     } catch (WeirException failure) {
       if (failure.code() == ErrorCode.UNAVAILABLE) {
         throw failure;

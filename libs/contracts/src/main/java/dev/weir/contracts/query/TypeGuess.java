@@ -3,19 +3,20 @@ package dev.weir.contracts.query;
 /** The causes for which the guessed type of a parameter can change a value. */
 public enum TypeGuess {
   FLOAT(
-      "A parameter without a type is read as double precision, which rounds it and the other operand beyond 15 digits. Cast the parameter, as in $1::bigint."),
+      "is read as double precision, which rounds it and the other operand beyond 15 digits. Cast it to bigint or numeric(p, s) for an exact result."),
   TIMESTAMP(
-      "A parameter without a type is read as a timestamp without time zone, which ignores its offset. Cast the parameter, as in $1::timestamptz."),
+      "is read as a timestamp without time zone, which ignores its offset. Cast it to timestamptz."),
   UNCHECKED(
-      "The statement is too complex to check whether the guessed types of its parameters change a value. Cast the parameters.");
+      "the statement is too complex to check whether the guessed type changes a value. Cast the parameter.");
 
-  private final String warning;
+  private final String effect;
 
-  TypeGuess(String warning) {
-    this.warning = warning;
+  TypeGuess(String effect) {
+    this.effect = effect;
   }
 
-  public String warning() {
-    return warning;
+  /** Returns the warning for the parameter with a one-based number. */
+  public String warning(int parameter) {
+    return "The parameter $" + parameter + " has no type, and " + effect;
   }
 }

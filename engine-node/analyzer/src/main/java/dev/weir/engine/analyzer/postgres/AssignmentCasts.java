@@ -94,6 +94,14 @@ final class AssignmentCasts {
     return !text;
   }
 
+  /**
+   * Returns whether a default may need a cast. The last digits of a random number do not matter.
+   */
+  static boolean isComputedDefault(TokenSpan value, AssignedConstants constants) {
+    return (!constants.isConstant(value) || value.containsWord(FLOATS))
+        && !value.compact().equalsIgnoreCase("random()");
+  }
+
   /** Returns whether a value is a number with an exponent, which DuckDB rounds as a float. */
   static boolean isScientific(String value) {
     return SIGNED_SCIENTIFIC.matcher(value).matches();

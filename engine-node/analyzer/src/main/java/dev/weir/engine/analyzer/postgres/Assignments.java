@@ -328,16 +328,14 @@ public final class Assignments {
     constants.check(tokens, List.of(), type);
     if (findString(value) != null) {
       castString(value, offset, type.get());
-    } else if (tokens.size() > 1
+    } else if (AssignmentCasts.isComputedDefault(tokens, constants)
         && type.get() instanceof TypeName column
         && AssignmentCasts.canRound(column)
         && catalog.describe("SELECT " + value).stream()
             .anyMatch(result -> AssignmentCasts.needsCast(result.type(), column))) {
       // A cast with a precision reports no rounding, which a random number would cause at random.
-      String cast =
-          tokens.containsWord(List.of("RANDOM")) && AssignmentCasts.isDecimal(column)
-              ? column.name()
-              : AssignmentCasts.nameOf(column);
+      boolean random = tokens.containsWord(List.of("RANDOM")) && AssignmentCasts.isDecimal(column);
+      String cast = random ? column.name() : AssignmentCasts.nameOf(column);
       insert(offset, " (");
       insert(offset + value.length(), ")::" + cast + " ");
     }

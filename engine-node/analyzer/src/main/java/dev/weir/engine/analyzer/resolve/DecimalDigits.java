@@ -39,7 +39,8 @@ record DecimalDigits(int whole, int scale, boolean array) {
 
   /** The functions that return values of their first argument, or a part of that array. */
   private static final Pattern COLLECTING =
-      Pattern.compile("any_value|first|last|arg_(min|max)|pg_op_elements?");
+      Pattern.compile(
+          "any_value|first|last|arg_(min|max)|pg_op_(elements?|checked_aggregate(_once)?)");
 
   private static final Pattern EXTRACTING = Pattern.compile("unnest|pg_op_last_element");
   private static final Pattern BUILDING = Pattern.compile("array_agg|list_value");
@@ -55,7 +56,8 @@ record DecimalDigits(int whole, int scale, boolean array) {
   private static final Pattern ORDERED = Pattern.compile("mode|quantile_disc");
 
   private static final Pattern COUNTING = Pattern.compile("count(_star)?|row_number|(dense_)?rank");
-  private static final Pattern DIVIDING = Pattern.compile("pg_op_(divide(_once)?|average)");
+  private static final Pattern DIVIDING = Pattern.compile("pg_op_divide(_once)?");
+  private static final Pattern FRACTIONAL = Pattern.compile("pg_op_(average|statistic|power)");
   private static final Pattern MULTIPLYING = Pattern.compile("\\*|pg_op_multiply(_once)?");
 
   /** The macros that {@link #widen} their first argument, at the start of a recursive query. */
@@ -98,6 +100,7 @@ record DecimalDigits(int whole, int scale, boolean array) {
         case Expr.Call call when DIVIDING.matcher(call.name()).matches() ->
             // A quotient of integers is an integer.
             own = columns.estimate(call.arguments()).equals(NONE) ? unknown : UNBOUNDED;
+        case Expr.Call call when FRACTIONAL.matcher(call.name()).matches() -> own = UNBOUNDED;
         case Expr.Literal _, Expr.Cast _, Expr.Parameter _ ->
             own = declaredBy(next.value(), values);
         case Expr.Call call

@@ -7,19 +7,20 @@ import dev.weir.contracts.query.TypeGuess;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Warns where a type that {@link ParameterTypes} has guessed can change a value, as DOUBLE does in
+ * Finds where a type that {@link ParameterTypes} has guessed can change a value, as DOUBLE does in
  * {@code id + $1}. That is the case if the query's plan has more lossy casts than it has with a
- * harmless type. Stateless.
+ * harmless type. Single-use.
  */
 final class GuessedTypes {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -31,6 +32,9 @@ final class GuessedTypes {
   private static final int QUERY_CHARACTERS_MAX = 50_000;
 
   private static final int PLAN_CHARACTERS_MAX = 5_000_000;
+
+  /** With more guesses of one type, a lossy cast is attributed to all of them. */
+  private static final int SEPARATE_PLANS_MAX = 10;
 
   /**
    * @param isLossy tests the source and target type of a cast
@@ -52,50 +56,100 @@ final class GuessedTypes {
                   nameOf(from).equals("TIMESTAMP") && nameOf(to).startsWith("TIMESTAMP WITH"),
               TypeGuess.TIMESTAMP));
 
-  private GuessedTypes() {}
+  private final DuckDBConnection connection;
+  private final String sql;
+  private final Map<Integer, String> known;
+  private final Map<Integer, String> guesses;
 
   /**
-   * Returns the warnings for a query.
-   *
    * @param known the types that were not inferred, by one-based parameter number
    * @param guesses the guessed types, by the same numbers
    */
-  static List<String> warnings(
+  GuessedTypes(
       DuckDBConnection connection,
       String sql,
       Map<Integer, String> known,
       Map<Integer, String> guesses) {
-    List<String> warnings = new ArrayList<>();
+    this.connection = connection;
+    this.sql = sql;
+    this.known = known;
+    this.guesses = guesses;
+  }
+
+  /** Returns the parameters whose guessed or resulting type can change a value, by number. */
+  Map<Integer, TypeGuess> listLossy() {
+    Map<Integer, TypeGuess> lossy = new TreeMap<>();
     for (Hazard hazard : HAZARDS) {
-      if (guesses.containsValue(hazard.guess())) {
-        Map<Integer, String> actual = new HashMap<>(known);
-        Map<Integer, String> harmless = new HashMap<>(known);
-        actual.putAll(guesses);
-        guesses.forEach(
-            (number, type) ->
-                harmless.put(number, type.equals(hazard.guess()) ? hazard.harmless() : type));
-        OptionalLong casts = countLossyCasts(connection, sql, actual, hazard);
-        if (casts.isEmpty()) {
-          warnings.add(TypeGuess.UNCHECKED.warning());
-        } else if (casts.getAsLong() > 0
-            && casts.getAsLong() > countLossyCasts(connection, sql, harmless, hazard).orElse(0)) {
-          warnings.add(hazard.cause().warning());
-        }
+      List<Integer> guessed =
+          guesses.keySet().stream()
+              .filter(number -> hazard.guess().equals(guesses.get(number)))
+              .toList();
+      long casts = guessed.isEmpty() ? 0 : countLossyCasts(hazard, List.of()).orElse(-1);
+      if (casts < 0) {
+        guessed.forEach(number -> lossy.put(number, TypeGuess.UNCHECKED));
+      } else if (casts > 0) {
+        List<Integer> causes = listCauses(hazard, guessed, casts);
+        causes.forEach(number -> lossy.put(number, hazard.cause()));
+        listDependent(hazard, causes).forEach(number -> lossy.put(number, hazard.cause()));
       }
     }
-    return warnings;
+    return lossy;
+  }
+
+  /** Lists the guesses that add a lossy cast while the others have the harmless type. */
+  private List<Integer> listCauses(Hazard hazard, List<Integer> guessed, long casts) {
+    long unavoidable = countLossyCasts(hazard, guessed).orElse(0);
+    if (guessed.size() == 1 || guessed.size() > SEPARATE_PLANS_MAX) {
+      return casts > unavoidable ? guessed : List.of();
+    }
+    return guessed.stream()
+        .filter(
+            number -> {
+              List<Integer> others = guessed.stream().filter(each -> !each.equals(number)).toList();
+              return countLossyCasts(hazard, others).orElse(casts) > unavoidable;
+            })
+        .toList();
+  }
+
+  /** Lists the parameters that inherit a guess, as the second does in {@code id + $1 = $2}. */
+  private List<Integer> listDependent(Hazard hazard, List<Integer> causes) {
+    if (causes.isEmpty()) {
+      return List.of();
+    }
+    try {
+      List<String> actual = inferTypes(hazard, List.of());
+      List<String> harmless = inferTypes(hazard, causes);
+      return IntStream.range(0, actual.size())
+          .filter(
+              i -> actual.get(i).equals(hazard.guess()) && !harmless.get(i).equals(hazard.guess()))
+          .mapToObj(i -> i + 1)
+          .toList();
+    } catch (SQLException rejected) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Returns the types of all parameters.
+   *
+   * @param replaced the guesses that get the hazard's harmless type
+   */
+  private List<String> inferTypes(Hazard hazard, List<Integer> replaced) throws SQLException {
+    Map<Integer, String> types = new HashMap<>(known);
+    types.putAll(guesses);
+    replaced.forEach(number -> types.put(number, hazard.harmless()));
+    return ParameterTypes.find(connection, sql, types);
   }
 
   /** Returns empty if the plan is too large, or DuckDB cannot serialize it. */
-  private static OptionalLong countLossyCasts(
-      DuckDBConnection connection, String sql, Map<Integer, String> types, Hazard hazard) {
+  private OptionalLong countLossyCasts(Hazard hazard, List<Integer> replaced) {
     if (sql.length() > QUERY_CHARACTERS_MAX) {
       return OptionalLong.empty();
     }
     try {
       // DuckDB has no plan for a query while the type of any parameter is open.
-      List<String> all = ParameterTypes.find(connection, sql, types);
-      JsonNode plan = readPlan(connection, ParameterTypes.withCasts(sql, all));
+      JsonNode plan =
+          readPlan(connection, ParameterTypes.withCasts(sql, inferTypes(hazard, replaced)));
       return plan.path("error").asBoolean()
           ? OptionalLong.empty()
           : OptionalLong.of(countLossyCasts(plan, hazard));

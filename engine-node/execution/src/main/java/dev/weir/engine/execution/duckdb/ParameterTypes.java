@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -56,14 +57,23 @@ public final class ParameterTypes {
     return inferAll(connection, sql, known).types();
   }
 
-  /** Like {@link #find}, and warns in a {@link WarningScope} if a guess can change a value. */
+  /**
+   * Like {@link #find}, and warns in a {@link WarningScope} if a guess can change a value.
+   *
+   * @param written maps the number of a parameter to its number in the client's statement
+   */
   public static List<String> findForClient(
-      DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
+      DuckDBConnection connection, String sql, Map<Integer, String> known, IntUnaryOperator written)
+      throws SQLException {
     Inference inference = inferAll(connection, sql, known);
     WarningScope.find()
         .ifPresent(
             scope ->
-                GuessedTypes.warnings(connection, sql, known, inference.guesses()).forEach(scope));
+                new GuessedTypes(connection, sql, known, inference.guesses())
+                    .listLossy()
+                    .forEach(
+                        (number, cause) ->
+                            scope.accept(cause.warning(written.applyAsInt(number)))));
     return inference.types();
   }
 

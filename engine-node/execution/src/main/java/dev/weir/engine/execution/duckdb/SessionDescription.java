@@ -50,7 +50,8 @@ public final class SessionDescription {
       List<String> types =
           count == 0
               ? List.of()
-              : ParameterTypes.findForClient(session.connection(), session.sql(), Map.of());
+              : ParameterTypes.findForClient(
+                  session.connection(), session.sql(), Map.of(), number -> number);
       List<String> tables = session.tables().stream().map(PinnedTable::name).toList();
       List<ResultColumn> columns =
           count > 0 && parameters.size() == count

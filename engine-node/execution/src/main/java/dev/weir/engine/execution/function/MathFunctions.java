@@ -26,6 +26,11 @@ final class MathFunctions {
   /** A numeric with more decimal places is assumed to be a rounded quotient. */
   private static final int EXACT_PLACES_MAX = 12;
 
+  /** A smaller numeric is assumed to be the rounding error of quotients, as in 1 / 3.0 * 3 - 1. */
+  private static final double RESIDUE_END = 1e-16;
+
+  private static final double TOTAL_RESIDUE_END = 1e-9;
+
   private MathFunctions() {}
 
   static BigDecimal decimal(String text) {
@@ -75,18 +80,29 @@ final class MathFunctions {
                 : "Cast a factor to numeric to accept the rounding, or to double precision.");
       }
     }
-    if (small || (!looksRounded(a) && !looksRounded(b))) {
+    if (small ? !isResidue(a) && !isResidue(b) : !looksRounded(a) && !looksRounded(b)) {
       RoundingWatch.report(watch, Rounding.PRODUCT);
     }
     return rounded.toPlainString();
   }
 
-  /** Reports a small quotient unless it is exact. */
+  /** Reports a small quotient unless it is exact, or its dividend may be a mere rounding error. */
   static void reportSmallQuotient(String dividend, String divisor, long watch) {
-    BigDecimal restored = new BigDecimal(quotient(dividend, divisor)).multiply(decimal(divisor));
-    if (restored.compareTo(decimal(dividend)) != 0) {
+    BigDecimal a = decimal(dividend);
+    BigDecimal quotient = new BigDecimal(quotient(dividend, divisor));
+    // The total of an average adds up the rounding errors of its rows.
+    boolean residue =
+        isResidue(a)
+            || (looksRounded(a)
+                && isResidue(quotient)
+                && a.abs().doubleValue() < TOTAL_RESIDUE_END);
+    if (quotient.multiply(decimal(divisor)).compareTo(a) != 0 && !residue) {
       RoundingWatch.report(watch, Rounding.SMALL_RESULT);
     }
+  }
+
+  private static boolean isResidue(BigDecimal value) {
+    return value.scale() == QUOTIENT_SCALE && value.abs().doubleValue() < RESIDUE_END;
   }
 
   private static boolean looksRounded(BigDecimal factor) {

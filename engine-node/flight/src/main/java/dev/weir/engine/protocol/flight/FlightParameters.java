@@ -40,9 +40,6 @@ final class FlightParameters {
   /** Number of decimal digits that a double always preserves. */
   private static final int DOUBLE_DIGITS = 15;
 
-  /** From this magnitude on, several integers round to the same double. */
-  private static final double EXACT_INTEGERS_END = 0x1p53;
-
   private FlightParameters() {}
 
   /**
@@ -103,37 +100,6 @@ final class FlightParameters {
       values.add(value(vector, row));
     }
     return values;
-  }
-
-  /**
-   * Like {@link #row}, but returns whole numbers as integers. The JDBC driver sends even a long as
-   * the advertised DOUBLE, which would round the other operand of {@code id + ?}.
-   */
-  static List<@Nullable Object> rowWithIntegers(VectorSchemaRoot rows, int row) {
-    List<@Nullable Object> values = row(rows, row);
-    values.forEach(FlightParameters::requireUnrounded);
-    values.replaceAll(
-        value ->
-            value instanceof Double number
-                    && Math.abs(number) < EXACT_INTEGERS_END
-                    && number.equals((double) number.longValue())
-                ? (Object) number.longValue()
-                : value);
-    return values;
-  }
-
-  /** Refuses a DOUBLE to which the driver may have rounded a long. */
-  static void requireUnrounded(@Nullable Object value) {
-    if (value instanceof Double number
-        && Math.abs(number) >= EXACT_INTEGERS_END
-        && Math.abs(number) <= Long.MAX_VALUE) {
-      throw new WeirException(
-          ErrorCode.VALUE_ERROR,
-          "The statement has a parameter without a type, and the DOUBLE "
-              + number
-              + " may be rounded.",
-          "Cast every parameter that is an operand, as in id + ?::BIGINT.");
-    }
   }
 
   private static @Nullable Object value(FieldVector vector, int row) {

@@ -8,7 +8,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
-import dev.weir.contracts.query.TypeGuess;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -113,11 +112,6 @@ final class PreparedStatementRegistry {
 
     StatementDescription description() {
       return description;
-    }
-
-    /** Returns whether an advertised DOUBLE is a guess that can round other values. */
-    boolean hasLossyGuess() {
-      return description.warnings().contains(TypeGuess.FLOAT.warning());
     }
 
     void bind(byte[] parameters, List<ResultColumn> columns) {

@@ -129,7 +129,9 @@ final class StatementCalls {
     CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
     StatementTicket ticket = statement.ticket(scope.session());
     if (statement.description().effect() != StatementEffect.READ_ONLY) {
-      List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
+      List<@Nullable Object> parameters =
+          GuessedDoubles.toLongs(
+              FlightParameters.unpack(ticket.parameters(), allocator), statement.description());
       Supplier<QueryRequest> request = () -> request(scope, statement, parameters);
       return executedInfo(scope, ticket.sql(), parse(request.get()), request, descriptor);
     }
@@ -196,8 +198,8 @@ final class StatementCalls {
                 + "for updates.");
       }
       if (batch.getRowCount() == 1) {
-        if (statement.hasLossyGuess()) {
-          FlightParameters.row(batch, 0).forEach(FlightParameters::requireUnrounded);
+        if (!statement.description().warnings().isEmpty()) {
+          GuessedDoubles.requireUnrounded(FlightParameters.row(batch, 0), statement.description());
         }
         statement.bind(FlightParameters.pack(batch), columns(scope, statement, batch));
       }
@@ -298,9 +300,7 @@ final class StatementCalls {
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
         List<@Nullable Object> values =
-            statement.hasLossyGuess()
-                ? FlightParameters.rowWithIntegers(batch, row)
-                : FlightParameters.row(batch, row);
+            GuessedDoubles.toLongs(FlightParameters.row(batch, row), statement.description());
         changed += execute(scope, sql, parsed, () -> request(scope, statement, values));
       }
     } while (rows.next());

@@ -185,7 +185,7 @@ public final class StatementParameters {
     }
     List<String> found;
     try (SqlSession session = sessions.openEmpty(context, query.text())) {
-      found = types(session, byNumber);
+      found = types(session, byNumber, indexes);
     } catch (WeirException failure) {
       throw query.mapPosition(failure);
     }
@@ -199,9 +199,11 @@ public final class StatementParameters {
     return types;
   }
 
-  private static List<String> types(SqlSession session, Map<Integer, String> known) {
+  private static List<String> types(
+      SqlSession session, Map<Integer, String> known, List<Integer> indexes) {
     try {
-      return ParameterTypes.findForClient(session.connection(), session.sql(), known);
+      return ParameterTypes.findForClient(
+          session.connection(), session.sql(), known, number -> indexes.get(number - 1) + 1);
     } catch (SQLException failure) {
       throw session.failure(failure);
     }
