@@ -191,6 +191,12 @@ class FlightTransactionsIT {
       }
 
       assertThat(value(connection, "nanos FROM clocks")).isEqualTo(9007199254740997L);
+      try (PreparedStatement scale =
+          connection.prepareStatement("CREATE TABLE doubled AS SELECT 2::BIGINT * ? AS v")) {
+        scale.setDouble(1, 2);
+        scale.execute();
+      }
+      assertThat(value(connection, "count(*) FROM doubled WHERE typeof(v) = 'DOUBLE'")).isOne();
     }
   }
 

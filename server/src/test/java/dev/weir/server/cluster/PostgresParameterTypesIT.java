@@ -61,12 +61,16 @@ class PostgresParameterTypesIT {
             "SELECT 1 FROM meters WHERE id = ? + 1",
             "SELECT 1 FROM meters WHERE id + ? = ?",
             "SELECT id + ?, p * ? + d FROM meters",
+            "SELECT (id + ? - ids[1]) * d FROM meters",
+            "SELECT id + x, p * x + d FROM meters, (SELECT ? + 1 AS x)",
+            "SELECT row_number() OVER () + ?, hash(random()) + ? FROM meters",
             "SELECT list_transform(ids, lambda x: x + ?) FROM meters")) {
       assertThat(untypedWarning(weir, sql, "1")).as(sql).contains("as double precision");
     }
     for (String sql :
         List.of(
             "SELECT ? + 1, sqrt(?)",
+            "SELECT id * d, p * ? + ? FROM meters",
             "SELECT d * ?, p + ?, i - ?, id / ? FROM meters WHERE id = ? LIMIT ?",
             "UPDATE meters SET id = id + ?::BIGINT, m = ?")) {
       assertThat(untypedWarning(weir, sql, "1")).as(sql).isEmpty();

@@ -350,6 +350,7 @@ class PostgresWarningsIT {
     run(postgres, "CREATE TABLE wide (v numeric(38, 2), a numeric(38, 2)[])");
     run(postgres, "CREATE TABLE deep (v numeric(38, 20), a numeric(38, 20)[])");
     run(postgres, "CREATE TABLE usual (v numeric, a numeric[])");
+    run(postgres, "CREATE TABLE floats (d float8)");
 
     for (String table : List.of("wide", "deep")) {
       for (String sql :
@@ -382,6 +383,9 @@ class PostgresWarningsIT {
             "SELECT coalesce(t.v, u.v), greatest(t.a[1], u.v), ARRAY[t.v, u.v] FROM wide t, usual u",
             "SELECT v FROM wide WHERE v IN (SELECT floor(v) FROM usual) UNION SELECT v FROM usual",
             "SELECT v FROM wide WHERE v IN (SELECT i / 2 FROM generate_series(1, 9) i)",
+            "SELECT v FROM wide WHERE v IN (SELECT power(2, i) FROM generate_series(1, 9) i)",
+            "SELECT v FROM wide WHERE v > ALL (SELECT avg(d) FROM floats)",
+            "SELECT v FROM wide WHERE v > ALL (SELECT stddev(d) FROM floats)",
             "SELECT coalesce(array_agg(v), ARRAY[]::numeric[]), coalesce(max(a), '{}') FROM wide",
             "SELECT coalesce(v, length('a')) FROM wide FULL JOIN generate_series(1, 9) g (v) USING (v)",
             "UPDATE wide SET v = u.v, a = u.a FROM usual u",

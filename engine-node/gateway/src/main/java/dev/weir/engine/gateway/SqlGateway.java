@@ -33,11 +33,12 @@ import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.trino.access.TrinoAccess;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
@@ -256,7 +257,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     if (request.origin().kind() != Origin.Kind.FLIGHT_SQL || !request.parameters().isEmpty()) {
       return prepared.describe(context, limits);
     }
-    Set<String> warnings = new CopyOnWriteArraySet<>();
+    Set<String> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
     StatementDescription description =
         WarningScope.run(warnings::add, () -> prepared.describe(context, limits));
     return description.withWarnings(List.copyOf(warnings));

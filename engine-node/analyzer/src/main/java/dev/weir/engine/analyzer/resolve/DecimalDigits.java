@@ -56,8 +56,8 @@ record DecimalDigits(int whole, int scale, boolean array) {
   private static final Pattern ORDERED = Pattern.compile("mode|quantile_disc");
 
   private static final Pattern COUNTING = Pattern.compile("count(_star)?|row_number|(dense_)?rank");
-  private static final Pattern DIVIDING = Pattern.compile("pg_op_divide(_once)?");
-  private static final Pattern FRACTIONAL = Pattern.compile("pg_op_(average|statistic|power)");
+  private static final Pattern DIVIDING = Pattern.compile("pg_op_(divide(_once)?|power)");
+  private static final Pattern FRACTIONAL = Pattern.compile("pg_op_(average|statistic)");
   private static final Pattern MULTIPLYING = Pattern.compile("\\*|pg_op_multiply(_once)?");
 
   /** The macros that {@link #widen} their first argument, at the start of a recursive query. */
@@ -98,9 +98,10 @@ record DecimalDigits(int whole, int scale, boolean array) {
             own = columns.list(scalar.query()).getFirst().digits();
         case Expr.Cast cast when !columns.assumesDigits() && isEmptyArray(cast) -> {}
         case Expr.Call call when DIVIDING.matcher(call.name()).matches() ->
-            // A quotient of integers is an integer.
+            // A quotient or power of integers is not a decimal.
             own = columns.estimate(call.arguments()).equals(NONE) ? unknown : UNBOUNDED;
-        case Expr.Call call when FRACTIONAL.matcher(call.name()).matches() -> own = UNBOUNDED;
+        case Expr.Call call when FRACTIONAL.matcher(call.name()).matches() ->
+            own = aggregatesFloats(call, values) ? NONE : UNBOUNDED;
         case Expr.Literal _, Expr.Cast _, Expr.Parameter _ ->
             own = declaredBy(next.value(), values);
         case Expr.Call call
@@ -177,6 +178,21 @@ record DecimalDigits(int whole, int scale, boolean array) {
       }
     }
     return digits;
+  }
+
+  /** The last argument of the macro is an aggregate of the original argument. */
+  private static boolean aggregatesFloats(Expr.Call macro, ComparedValues values) {
+    if (macro.arguments().isEmpty()
+        || !(macro.arguments().getLast() instanceof Expr.Call aggregate)
+        || aggregate.arguments().isEmpty()) {
+      return false;
+    }
+    List<Type.TypeID> types =
+        values.findColumns(aggregate.arguments().getFirst(), true).stream()
+            .map(source -> source.stored().typeId())
+            .toList();
+    return !types.isEmpty()
+        && types.stream().allMatch(type -> type == Type.TypeID.FLOAT || type == Type.TypeID.DOUBLE);
   }
 
   /** The macros of the cast have the array as their first argument. */

@@ -7,10 +7,12 @@ import dev.weir.contracts.query.TypeGuess;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -19,14 +21,15 @@ import org.duckdb.DuckDBConnection;
 
 /**
  * Finds where a type that {@link ParameterTypes} has guessed can change a value, as DOUBLE does in
- * {@code id + $1}. That is the case if the query's plan has more lossy casts than it has with a
- * harmless type. Single-use.
+ * {@code id + $1}. That is the case if the query's plan has a lossy cast that it does not have with
+ * a harmless type.
  */
 final class GuessedTypes {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> LONG_INTEGERS =
       Set.of("BIGINT", "UBIGINT", "HUGEINT", "UHUGEINT");
   private static final int DOUBLE_DIGITS = 15;
+  private static final String CAST = "OPERATOR_CAST";
 
   /** A plan takes about a hundred times as many characters as its query. */
   private static final int QUERY_CHARACTERS_MAX = 50_000;
@@ -84,11 +87,14 @@ final class GuessedTypes {
           guesses.keySet().stream()
               .filter(number -> hazard.guess().equals(guesses.get(number)))
               .toList();
-      long casts = guessed.isEmpty() ? 0 : countLossyCasts(hazard, List.of()).orElse(-1);
-      if (casts < 0) {
+      if (guessed.isEmpty()) {
+        continue;
+      }
+      Optional<List<String>> rounded = findLossyInputs(hazard, List.of());
+      if (rounded.isEmpty()) {
         guessed.forEach(number -> lossy.put(number, TypeGuess.UNCHECKED));
-      } else if (casts > 0) {
-        List<Integer> causes = listCauses(hazard, guessed, casts);
+      } else if (!rounded.get().isEmpty()) {
+        List<Integer> causes = listCauses(hazard, guessed, rounded.get());
         causes.forEach(number -> lossy.put(number, hazard.cause()));
         listDependent(hazard, causes).forEach(number -> lossy.put(number, hazard.cause()));
       }
@@ -96,19 +102,37 @@ final class GuessedTypes {
     return lossy;
   }
 
-  /** Lists the guesses that add a lossy cast while the others have the harmless type. */
-  private List<Integer> listCauses(Hazard hazard, List<Integer> guessed, long casts) {
-    long unavoidable = countLossyCasts(hazard, guessed).orElse(0);
+  /**
+   * Lists the guesses that cause a lossy cast of the plan while the others have the harmless type.
+   *
+   * @param actual the inputs of the plan's lossy casts
+   */
+  private List<Integer> listCauses(Hazard hazard, List<Integer> guessed, List<String> actual) {
+    List<String> unavoidable = findLossyInputs(hazard, guessed).orElse(List.of());
+    Set<String> avoidable = listExcess(actual, unavoidable);
+    if (avoidable.isEmpty()) {
+      return List.of();
+    }
     if (guessed.size() == 1 || guessed.size() > SEPARATE_PLANS_MAX) {
-      return casts > unavoidable ? guessed : List.of();
+      return guessed;
     }
     return guessed.stream()
         .filter(
             number -> {
               List<Integer> others = guessed.stream().filter(each -> !each.equals(number)).toList();
-              return countLossyCasts(hazard, others).orElse(casts) > unavoidable;
+              List<String> alone = findLossyInputs(hazard, others).orElse(actual);
+              return !Collections.disjoint(listExcess(alone, unavoidable), avoidable);
             })
         .toList();
+  }
+
+  /** Returns the inputs that occur more often than in the baseline. */
+  private static Set<String> listExcess(List<String> inputs, List<String> baseline) {
+    Map<String, Integer> excess = new HashMap<>();
+    inputs.forEach(input -> excess.merge(input, 1, Integer::sum));
+    baseline.forEach(input -> excess.merge(input, -1, Integer::sum));
+    excess.values().removeIf(count -> count <= 0);
+    return excess.keySet();
   }
 
   /** Lists the parameters that inherit a guess, as the second does in {@code id + $1 = $2}. */
@@ -141,35 +165,49 @@ final class GuessedTypes {
     return ParameterTypes.find(connection, sql, types);
   }
 
-  /** Returns empty if the plan is too large, or DuckDB cannot serialize it. */
-  private OptionalLong countLossyCasts(Hazard hazard, List<Integer> replaced) {
+  /**
+   * Returns the inputs of all lossy casts, or empty if the plan is too large or DuckDB cannot
+   * serialize it.
+   */
+  private Optional<List<String>> findLossyInputs(Hazard hazard, List<Integer> replaced) {
     if (sql.length() > QUERY_CHARACTERS_MAX) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     try {
       // DuckDB has no plan for a query while the type of any parameter is open.
       JsonNode plan =
           readPlan(connection, ParameterTypes.withCasts(sql, inferTypes(hazard, replaced)));
-      return plan.path("error").asBoolean()
-          ? OptionalLong.empty()
-          : OptionalLong.of(countLossyCasts(plan, hazard));
+      if (plan.path("error").asBoolean()) {
+        return Optional.empty();
+      }
+      List<String> inputs = new ArrayList<>();
+      collectLossyInputs(plan, hazard, false, inputs);
+      return Optional.of(inputs);
     } catch (SQLException | JsonProcessingException unavailable) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
   }
 
-  private static long countLossyCasts(JsonNode node, Hazard hazard) {
-    boolean lossy =
-        node.path("type").asText().equals("OPERATOR_CAST")
-            && hazard
-                .isLossy()
-                .test(
-                    elementOf(node.path("arguments").path(0)), elementOf(node.path("return_type")));
-    long count = lossy ? 1 : 0;
-    for (JsonNode child : node) {
-      count += countLossyCasts(child, hazard);
+  /**
+   * Adds the columns and constants below lossy casts, under names that all plans share. Also adds
+   * each cast, because converting the operands loses more than converting their difference.
+   */
+  private static void collectLossyInputs(
+      JsonNode node, Hazard hazard, boolean belowLossyCast, List<String> inputs) {
+    boolean lossy = belowLossyCast;
+    if (node.path("type").asText().equals(CAST)
+        && hazard
+            .isLossy()
+            .test(elementOf(node.path("arguments").path(0)), elementOf(node.path("return_type")))) {
+      lossy = true;
+      inputs.add(CAST);
     }
-    return count;
+    if (lossy && node.has("expression_class") && !node.has("children")) {
+      inputs.add(node.path("type").asText() + node.path("alias") + node.path("index"));
+    }
+    for (JsonNode child : node) {
+      collectLossyInputs(child, hazard, lossy, inputs);
+    }
   }
 
   private static JsonNode readPlan(DuckDBConnection connection, String sql)

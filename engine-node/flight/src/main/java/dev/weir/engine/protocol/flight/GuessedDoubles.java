@@ -6,6 +6,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TypeGuess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,16 @@ final class GuessedDoubles {
   private GuessedDoubles() {}
 
   /**
-   * Returns the values with such whole numbers as longs, unless that could change a result column.
+   * Converts the whole numbers in guessed parameters to longs, for a statement whose rows the
+   * client does not read. The columns of a new table retain their types.
    *
+   * @param kind the kind of the statement
    * @throws WeirException as {@link #requireUnrounded} does
    */
   static List<@Nullable Object> toLongs(
-      List<@Nullable Object> values, StatementDescription statement) {
+      List<@Nullable Object> values, StatementDescription statement, String kind) {
     requireUnrounded(values, statement);
-    if (!statement.columns().isEmpty()) {
+    if (kind.startsWith("CREATE ")) {
       return values;
     }
     List<@Nullable Object> converted = new ArrayList<>(values);
@@ -57,8 +60,9 @@ final class GuessedDoubles {
   }
 
   private static int[] listGuessed(List<@Nullable Object> values, StatementDescription statement) {
-    return IntStream.range(0, statement.warnings().isEmpty() ? 0 : values.size())
-        .filter(index -> statement.warnings().contains(TypeGuess.FLOAT.warning(index + 1)))
+    Set<String> warnings = Set.copyOf(statement.warnings());
+    return IntStream.range(0, warnings.isEmpty() ? 0 : values.size())
+        .filter(index -> warnings.contains(TypeGuess.FLOAT.warning(index + 1)))
         .toArray();
   }
 }

@@ -129,11 +129,14 @@ final class StatementCalls {
     CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
     StatementTicket ticket = statement.ticket(scope.session());
     if (statement.description().effect() != StatementEffect.READ_ONLY) {
+      List<@Nullable Object> bound = FlightParameters.unpack(ticket.parameters(), allocator);
+      Descriptor parsed = parse(request(scope, statement, bound));
       List<@Nullable Object> parameters =
-          GuessedDoubles.toLongs(
-              FlightParameters.unpack(ticket.parameters(), allocator), statement.description());
+          statement.description().columns().isEmpty()
+              ? GuessedDoubles.toLongs(bound, statement.description(), parsed.kind())
+              : bound;
       Supplier<QueryRequest> request = () -> request(scope, statement, parameters);
-      return executedInfo(scope, ticket.sql(), parse(request.get()), request, descriptor);
+      return executedInfo(scope, ticket.sql(), parsed, request, descriptor);
     }
     RunningStatements.Run eager = startEagerly(caller, ticket);
     if (eager != null) {
@@ -300,7 +303,8 @@ final class StatementCalls {
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
         List<@Nullable Object> values =
-            GuessedDoubles.toLongs(FlightParameters.row(batch, row), statement.description());
+            GuessedDoubles.toLongs(
+                FlightParameters.row(batch, row), statement.description(), parsed.kind());
         changed += execute(scope, sql, parsed, () -> request(scope, statement, values));
       }
     } while (rows.next());
