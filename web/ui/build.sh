@@ -12,12 +12,12 @@ log() { printf 'web/ui: %s\n' "$*" >&2; }
 
 require_node() {
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    log "Node.js 20.19 or newer with npm is needed to build the web app and was not found on the PATH."
-    log "Install it (Debian: apt-get install nodejs npm; macOS: brew install node; any: https://nodejs.org) and run the command again."
+    log "Node.js 26 or newer with npm is needed to build the web app and was not found on the PATH."
+    log "Install it (macOS: brew install node; any: https://nodejs.org) and run the command again."
     exit 3
   fi
-  if ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a > 20 || (a == 20 && b >= 19) ? 0 : 1)'; then
-    log "Node.js $(node --version) is too old: 20.19 or newer is needed."
+  if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
+    log "Node.js $(node --version) is too old: 26 or newer is needed."
     exit 3
   fi
 }

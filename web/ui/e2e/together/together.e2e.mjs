@@ -150,6 +150,7 @@ describe('three users on two web servers', () => {
     // The run can begin and end between two polls of a locator.
     await ben.locator('#query').evaluate((cell) => {
       new MutationObserver(() => {
+        // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
         window.sawRun ||= cell.innerText.includes('Started by admin');
       }).observe(cell, { subtree: true, childList: true, characterData: true });
     });

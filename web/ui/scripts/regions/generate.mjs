@@ -2,8 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
+import { normalizeName } from '../../src/features/charts/normalizeName.ts';
 import { boxOf, inset, layOut, mapPoints } from './layout.mjs';
-import { corrected, keysOf, namesOf, normalizeName, PARENT_NAMES, PARENTS } from './names.mjs';
+import { corrected, keysOf, namesOf, PARENT_NAMES, PARENTS } from './names.mjs';
 
 const sources = resolve(process.argv[2], 'node_modules');
 const require = createRequire(join(sources, 'index.js'));

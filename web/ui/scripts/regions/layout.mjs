@@ -57,7 +57,7 @@ const totalArea = (polygons) => polygons.reduce((sum, polygon) => sum + areaOf(p
 /** Returns the largest polygon and all polygons that are connected to it by short gaps. */
 function clusterOf(polygons) {
   const boxes = new Map(polygons.map((polygon) => [polygon, boxOf([polygon])]));
-  for (let mainland = largestFirst(polygons).slice(0, 1); ; ) {
+  for (let mainland = largestFirst(polygons).slice(0, 1); ;) {
     const all = boxOf(mainland);
     const gap = Math.max(GAP_MIN, GAP_SHARE * Math.hypot(all.width, all.height));
     const near = polygons.filter((polygon) => {

@@ -1,11 +1,6 @@
 // Decides which names and codes identify the divisions of a country.
 
-/** Must match `normalizeName.ts` of the app, which Node.js 20 cannot import. */
-export const normalizeName = (text) =>
-  text
-    .normalize('NFKD')
-    .replace(/[^\p{L}\d]/gu, '')
-    .toLowerCase();
+import { normalizeName } from '../../src/features/charts/normalizeName.ts';
 
 /** Errors in Natural Earth that would color the wrong division, by country and name. */
 const CORRECTIONS = {

@@ -71,7 +71,7 @@ function readToken(sql: string, start: number): SqlToken {
  */
 export function tokenizeSql(sql: string): SqlToken[] {
   const tokens: SqlToken[] = [];
-  for (let at = 0; at < sql.length; ) {
+  for (let at = 0; at < sql.length;) {
     const token = readToken(sql, at);
     tokens.push(token);
     at += token.text.length;

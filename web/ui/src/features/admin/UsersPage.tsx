@@ -21,9 +21,7 @@ import { confirmationsFor, statusOf } from './users.ts';
 const SHOWN_MAX = 200;
 
 type Open =
-  | { dialog: 'new' }
-  | { dialog: 'edit' | 'invite'; user: User }
-  | { dialog: 'confirm'; change: Confirmation };
+  { dialog: 'new' } | { dialog: 'edit' | 'invite'; user: User } | { dialog: 'confirm'; change: Confirmation };
 
 /** Lists the users, and invites, changes and removes them. */
 export function UsersPage() {

@@ -36,6 +36,11 @@ const key = (items: LayoutItem[]) =>
     [...items].sort((a, b) => a.chart.localeCompare(b.chart)).map((i) => [i.chart, i.x, i.y, i.w, i.h]),
   );
 
+/** The default handles add three tab stops to each card, which can already be resized by keyboard. */
+const resizeHandle = (axis: string, ref: React.Ref<HTMLElement>) => (
+  <span ref={ref} className={`react-resizable-handle react-resizable-handle-${axis}`} />
+);
+
 /** The editable grid of one tab. Cards are dragged by the header and resized at the edges, or by keyboard. */
 export function EditGrid({ slug, spec, stored, tab, onChange, ...actions }: EditGridProps) {
   const { width, containerRef, mounted } = useContainerWidth();
@@ -68,7 +73,7 @@ export function EditGrid({ slug, spec, stored, tab, onChange, ...actions }: Edit
             containerPadding: [0, 0],
           }}
           dragConfig={{ handle: '.card-head', cancel: 'button, input, .pop' }}
-          resizeConfig={{ handles: ['se', 's', 'e'] }}
+          resizeConfig={{ handles: ['se', 's', 'e'], handleComponent: resizeHandle }}
           onDragStop={(layout) => applyLayout(fromGrid(layout))}
           onResizeStop={(layout) => applyLayout(fromGrid(layout))}
         >

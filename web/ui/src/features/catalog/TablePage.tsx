@@ -16,15 +16,7 @@ import { Snapshots } from './Snapshots.tsx';
 import { Usage } from './Usage.tsx';
 
 type TabName =
-  | 'overview'
-  | 'columns'
-  | 'profile'
-  | 'snapshots'
-  | 'files'
-  | 'sample'
-  | 'definition'
-  | 'lineage'
-  | 'usage';
+  'overview' | 'columns' | 'profile' | 'snapshots' | 'files' | 'sample' | 'definition' | 'lineage' | 'usage';
 
 const DYNAMIC_POLL_MILLIS = 5_000;
 

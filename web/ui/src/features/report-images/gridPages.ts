@@ -52,7 +52,7 @@ const bottomOf = (placed: PlacedCard<unknown>[]) =>
  */
 export function gridPages<Card extends GridCard>(cards: Card[], roomOf: (page: number) => number) {
   const pages: PlacedCard<Card>[][] = [];
-  for (let rest = cards; rest.length > 0; ) {
+  for (let rest = cards; rest.length > 0;) {
     const room = roomOf(pages.length);
     const upTo = (row: number) => rest.filter(({ y }) => y <= row);
     const [first = 0, ...rows] = new Set(rest.map(({ y }) => y));

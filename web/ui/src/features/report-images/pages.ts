@@ -164,7 +164,7 @@ function flowBlocks({ title, spec, answers, paged, onNotices, colors }: RenderRe
 function addText(chart: RenderSpec, above: string, column: Column) {
   const lines = linesOf(chart.text ?? '', READING_PX, READING_SCALE);
   if (lines[0]?.bold && lines[0].content === above) lines.shift();
-  for (let from = 0; from < lines.length; ) {
+  for (let from = 0; from < lines.length;) {
     const fits = linesIn(column.left, READING_SCALE);
     const count = Math.min(lines.length - from, fits > 0 ? fits : linesIn(ROOM, READING_SCALE));
     const part = lines.slice(from, from + count);
@@ -184,7 +184,7 @@ function addTable(chart: RenderSpec, result: ChartRows, paged: boolean, column: 
 function addRows(chart: RenderSpec, table: ReturnType<typeof fittedColumns>, column: Column) {
   const { heightOf, rowsIn, svgOf } = tableCards(chart, table, CONTENT);
   const all = table.columns[0]?.cells.length ?? 0;
-  for (let from = table.columns[0]?.subtitles ?? 0; from < all; ) {
+  for (let from = table.columns[0]?.subtitles ?? 0; from < all;) {
     const rest = all - from;
     const fits = rowsIn(column.left);
     const count = Math.min(rest, fits >= Math.min(rest, ROWS_MIN) ? fits : Math.max(1, rowsIn(ROOM)));
