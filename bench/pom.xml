@@ -15,6 +15,7 @@
       <type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>build</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <!-- Only the Trino server of the tests. -->
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type></dependency>
@@ -69,7 +70,7 @@
       <plugin>
         <!-- Writes the class path of ./weir bench, so that running it needs no Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>class-path</id>

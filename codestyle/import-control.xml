@@ -5,7 +5,7 @@
 
     libs/*, crds  <-  meta-node, engine-node, web, worker  <-  server
     libs/*, crds  <-  operator, cli, bench
-    libs/build    <-  dist, e2e/cluster  <-  e2e/stack
+    libs/build    <-  bench, dist, e2e/cluster  <-  e2e/stack
 
   - Components never import one another: in a cluster each runs in its own pod, and in standalone mode they share one process.
   - Inside a component only the HTTP package imports Quarkus and Jakarta, so the rest is tested without a container.
@@ -340,7 +340,7 @@
   </subpackage>
 
   <subpackage name="bench">
-    <allow pkg="dev.weir.(bench|client|storage)" regex="true"/>
+    <allow pkg="dev.weir.(bench|build|client|storage)" regex="true"/>
     <allow pkg="(org.(apache.arrow|duckdb)|picocli)" regex="true"/>
     <allow pkg="io.zonky.test.db.postgres"/>
   </subpackage>

@@ -73,7 +73,7 @@
       <plugin>
         <!-- Writes the class path of the commands, so that running them needs no Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>class-path</id>

@@ -39,7 +39,7 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>queue</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -57,7 +57,7 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><groupId>io.quarkus.platform</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
+      <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>

@@ -2,7 +2,7 @@
 /** @import { Job } from './jobs.mjs' */
 /** @import { Options } from './options.mjs' */
 /** @import { Suite } from './project.mjs' */
-import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ExitError } from './options.mjs';
 import { execute } from './process.mjs';
@@ -82,7 +82,7 @@ export async function build(modules, options) {
 
 /**
  * Links the built modules into a repository of this clone, from which the test jobs resolve them. Installing
- * them in ~/.m2 would mix the builds of different clones.
+ * them in ~/.m2 would mix the builds of different clones. The links are hard links, because Maven rejects symbolic ones.
  */
 export function linkArtifacts() {
   if (!existsSync(join(ROOT, LISTENER, 'target/classes'))) {
@@ -95,9 +95,9 @@ export function linkArtifacts() {
     const directory = join(REPOSITORY, 'dev/weir', artifact, version);
     const [pom, jar, testJar] = ['.pom', '.jar', '-tests.jar'].map((end) => `${artifact}-${version}${end}`);
     mkdirSync(directory, { recursive: true });
-    symlinkSync(join(ROOT, path, 'pom.xml'), join(directory, pom));
+    linkSync(join(ROOT, path, 'pom.xml'), join(directory, pom));
     for (const file of [jar, testJar]) {
-      if (existsSync(join(target, file))) symlinkSync(join(target, file), join(directory, file));
+      if (existsSync(join(target, file))) linkSync(join(target, file), join(directory, file));
     }
   }
 }

@@ -28,7 +28,7 @@
     <dependency><groupId>dev.weir</groupId><artifactId>dist</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.dajudge.kindcontainer</groupId><artifactId>kindcontainer</artifactId><version>2.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.dajudge.kindcontainer</groupId><artifactId>kindcontainer</artifactId><version>2.1.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>

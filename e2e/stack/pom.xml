@@ -22,7 +22,7 @@
       <plugin>
         <!-- Writes the class path of ./weir cluster, so that running it needs no Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>class-path</id>

@@ -13,7 +13,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency>
-      <groupId>org.redisson</groupId><artifactId>redisson</artifactId><version>4.7.0</version>
+      <groupId>org.redisson</groupId><artifactId>redisson</artifactId><version>4.9.0</version>
       <exclusions>
         <!-- Needed only by Redisson codecs and APIs that Weir does not use. -->
         <exclusion><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></exclusion>

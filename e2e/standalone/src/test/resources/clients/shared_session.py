@@ -4,6 +4,7 @@ that all engines read the same rows."""
 import importlib
 import os
 import pathlib
+import time
 
 import duckdb
 import pyarrow as pa
@@ -24,8 +25,6 @@ for name in ("avro", "httpfs", "iceberg"):
     duck.execute(f"LOAD '{next(folder.rglob('*.duckdb_extension'))}'")
 duck.execute(f"CREATE SECRET weir (TYPE iceberg, TOKEN '{token}')")
 duck.execute(f"ATTACH '' AS weir (TYPE iceberg, ENDPOINT '{url}/iceberg', SECRET weir)")
-# DuckDB does not sort inserted rows, and needs this setting to write to a table with a sort order.
-duck.execute("SET unsafe_iceberg_ignore_sort_order = true")
 
 
 def sql(text):
@@ -70,7 +69,24 @@ def arrow(*rows):
     return pa.Table.from_pylist([{"id": key, "v": value} for key, value in rows], schema=schema)
 
 
+def await_trino():
+    """Waits until Trino can schedule a scan. It learns of its own catalogs some seconds after its start."""
+    sql("CREATE TABLE shared.probe AS SELECT 1 AS id")
+    deadline = time.monotonic() + 60
+    while True:
+        try:
+            trino("SELECT id FROM probe")
+            break
+        except AssertionError as error:
+            if "No nodes available" not in str(error) or time.monotonic() > deadline:
+                raise
+            time.sleep(0.2)
+    sql("DROP TABLE shared.probe")
+
+
 sql("CREATE SCHEMA shared")
+if "WEIR_TRINO" in os.environ:
+    await_trino()
 
 # Position deletes (format 2) and deletion vectors (format 3)
 for version in (2, 3):

@@ -1,6 +1,7 @@
 package dev.weir.bench.data;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.weir.build.PythonVersion;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,10 @@ public final class TpcdsData {
         "tpcds-sf" + scaleFactor,
         GENERATOR + " " + scaleFactor + SCRIPT,
         folder -> {
-          Path python = Venv.directory(cache, List.of(GENERATOR)).resolve("bin").resolve("python");
+          Path python =
+              Venv.directory(cache, PythonVersion.LEGACY, List.of(GENERATOR))
+                  .resolve("bin")
+                  .resolve("python");
           ExternalCommand.run(
               folder, SECONDS_MAX, List.of(python.toString(), "-c", SCRIPT, scaleFactor, CUSTOMER));
         });

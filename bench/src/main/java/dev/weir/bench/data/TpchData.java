@@ -1,5 +1,6 @@
 package dev.weir.bench.data;
 
+import dev.weir.build.PythonVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,6 @@ public final class TpchData {
   }
 
   private static Path venv(DirectoryCache cache) throws IOException {
-    return Venv.directory(cache, List.of(GENERATOR));
+    return Venv.directory(cache, PythonVersion.CURRENT, List.of(GENERATOR));
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.bench.data;
 
+import dev.weir.build.PythonVersion;
 import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,23 +15,23 @@ public final class Venv {
   private Venv() {}
 
   /**
-   * Returns an environment with the given packages, created with the system's {@code python3} and
-   * pip. It is created at its final location because its scripts contain absolute paths.
+   * Returns an environment with the given packages. It is created at its final location because its
+   * scripts contain absolute paths.
    *
    * @param requirements packages as {@code NAME==VERSION}
    */
-  public static Path directory(DirectoryCache cache, List<String> requirements) throws IOException {
+  public static Path directory(
+      DirectoryCache cache, PythonVersion python, List<String> requirements) throws IOException {
     Path marker =
         cache.directory(
             "venv",
-            String.join("\n", requirements),
+            python.number() + "\n" + join(requirements),
             folder -> Files.writeString(folder.resolve("requirements.txt"), join(requirements)));
     Path environment = marker.resolve("env");
     Path complete = marker.resolve("complete");
     if (!Files.exists(complete)) {
       FileTrees.delete(environment);
-      ExternalCommand.run(
-          marker, SECONDS_MAX, List.of("python3", "-m", "venv", environment.toString()));
+      python.createEnvironment(environment);
       List<String> install = new ArrayList<>();
       install.add(environment.resolve("bin").resolve("python").toString());
       install.addAll(List.of("-m", "pip", "install", "--quiet", "-r", "requirements.txt"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.Venv;
+import dev.weir.build.PythonVersion;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,9 +29,9 @@ public final class PythonPeer implements AutoCloseable {
   /** Python packages of each supported engine, keyed by the name used in {@code peers.py}. */
   public static final Map<String, List<String>> PACKAGES =
       Map.of(
-          "datafusion", List.of("datafusion==55.0.0", "pyarrow==26.0.1"),
+          "datafusion", List.of("datafusion==56.0.0", "pyarrow==27.0.0"),
           "polars", List.of("polars==2.2.0"),
-          "clickhouse", List.of("chdb==4.5.1"));
+          "clickhouse", List.of("chdb==4.6.0"));
 
   /**
    * The outcome of one query.
@@ -79,7 +80,10 @@ public final class PythonPeer implements AutoCloseable {
     try (InputStream text = PythonPeer.class.getResourceAsStream("/dev/weir/bench/peers.py")) {
       Files.write(script, text.readAllBytes());
     }
-    Path python = Venv.directory(cache, PACKAGES.get(engine)).resolve("bin").resolve("python");
+    Path python =
+        Venv.directory(cache, PythonVersion.CURRENT, PACKAGES.get(engine))
+            .resolve("bin")
+            .resolve("python");
     List<String> command = new ArrayList<>(List.of(python.toString(), script.toString(), engine));
     tables.forEach((table, file) -> command.add(table + "=" + file));
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations.Options;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.util.Objects;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Writes a resource's status if it differs from the stored status.
  *
  * <p>The Java Operator SDK ignores the watch events that its own writes cause. If a user changes
- * the resource during a status write, that event is lost too (java-operator-sdk issue 3398). This
- * class detects such a change in the response to the write and reconciles the resource again
+ * the resource during a status write, that event can be lost too (java-operator-sdk issue 3398).
+ * This class detects such a change in the response to the write and reconciles the resource again
  * immediately.
  */
 public final class StatusPatch {
@@ -89,10 +90,12 @@ public final class StatusPatch {
     if (status.equals(resource.getStatus())) {
       return false;
     }
+    // By default, the SDK skips a write that only removes fields.
     R stored =
         context
             .resourceOperations()
-            .serverSideApplyPrimaryStatus(statusOnly(resource, status, empty));
+            .serverSideApplyPrimaryStatus(
+                statusOnly(resource, status, empty), Options.forceFilterEvents());
     return PauseAnnotation.needsReconcile(stored, resource)
         || !Objects.equals(
             stored.getMetadata().getAnnotations(), resource.getMetadata().getAnnotations());

@@ -16,7 +16,7 @@ import dev.weir.operator.warehouse.StorageSettings;
 import dev.weir.operator.warehouse.WeirPods;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
@@ -151,7 +151,11 @@ final class TrinoObjects {
         .withNewConfigMap()
         .withName(TrinoCoordinator.service(model.cluster()))
         .withItems(
-            paths.stream().map(path -> new KeyToPath(key(component, path), null, path)).toList())
+            paths.stream()
+                .map(
+                    path ->
+                        new KeyToPathBuilder().withKey(key(component, path)).withPath(path).build())
+                .toList())
         .endConfigMap()
         .build();
   }

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -191,7 +192,9 @@ public final class ComponentPodBuilder {
                 Map.Entry
                     .comparingByKey()) // sorted, so that the pod template does not depend on the
             // map's iteration order
-            .map(file -> new KeyToPath(file.getKey(), null, file.getValue()))
+            .map(
+                file ->
+                    new KeyToPathBuilder().withKey(file.getKey()).withPath(file.getValue()).build())
             .toList();
     return volume(
         new VolumeBuilder()

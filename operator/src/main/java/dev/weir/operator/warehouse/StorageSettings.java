@@ -16,7 +16,7 @@ import dev.weir.crds.warehouse.StorageVending;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.ComponentPodBuilder;
-import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjectionBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.Map;
@@ -171,7 +171,11 @@ public record StorageSettings(BackupBucket bucket, String accessKeyKey, String s
         .withNewProjected()
         .addNewSource()
         .withServiceAccountToken(
-            new ServiceAccountTokenProjection(audience, TOKEN_SECONDS, BucketVariables.TOKEN_FILE))
+            new ServiceAccountTokenProjectionBuilder()
+                .withAudience(audience)
+                .withExpirationSeconds(TOKEN_SECONDS)
+                .withPath(BucketVariables.TOKEN_FILE)
+                .build())
         .endSource()
         .endProjected()
         .build();

@@ -2,9 +2,13 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.weir.crds.user.ServiceUser;
+import dev.weir.operator.apply.Labels;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.junit.jupiter.api.Test;
 
 /** Tests a ServiceUser in an operator on a real API server, with a fake web server. */
@@ -46,6 +50,22 @@ class ServiceUserReconcilerIT {
           .asString()
           .isEqualTo("weir_issued");
       assertThat(secret.require().hasOwnerReferenceFor(user.require())).isTrue();
+
+      // A status write that only removes a field must not be skipped.
+      ObjectNode stale =
+          client.getKubernetesSerialization().convertValue(user.require(), ObjectNode.class);
+      stale.putObject("metadata").put("name", "etl");
+      stale.remove("spec");
+      stale.withObject("/status/token").put("overlapEndTime", "2020-01-01T00:00:00Z");
+      user.subresource("status")
+          .patch(
+              new PatchContext.Builder()
+                  .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                  .withFieldManager(Labels.OPERATOR)
+                  .build(),
+              stale.toString());
+      Eventually.holds(
+          () -> assertThat(user.require().getStatus().token().overlapEndTime()).isNull());
 
       user.delete();
 

@@ -42,7 +42,7 @@ class StorageSettingsTest {
                 .getSources()
                 .getFirst()
                 .getServiceAccountToken())
-        .isEqualTo(new ServiceAccountTokenProjection("sts.amazonaws.com", 3600L, "token"));
+        .isEqualTo(new ServiceAccountTokenProjection("sts.amazonaws.com", 3600L, "token", null));
     assertThat(variables(pod))
         .containsAllEntriesOf(
             Map.of(

@@ -66,7 +66,7 @@ final class McpQuestions {
 
   /** Returns the command that runs a script with the Python SDK. */
   static HostCommand client(AcceptanceSuite suite, String script) throws IOException {
-    Path python = PythonEnvironment.python("mcp==2.3.0\n");
+    Path python = PythonEnvironment.python("mcp==2.4.1\n");
     return HostCommand.of(python.toString(), suite.resource(script).toString());
   }
 

@@ -254,7 +254,7 @@ class StreamKillE2E {
         client.secrets().inNamespace(NAMESPACE).withName("weir-storage").require().getData();
     UnaryOperator<String> key =
         name -> new String(Base64.getDecoder().decode(keys.get(name)), StandardCharsets.UTF_8);
-    Path python = PythonEnvironment.python("pyiceberg[pyarrow]==0.12.0\npyarrow==26.0.1\n");
+    Path python = PythonEnvironment.python("pyiceberg[pyarrow]==0.12.0\npyarrow==27.0.0\n");
     HostCommand.of(python.toString(), script.toString())
         .and(tables.stream().map(Expected::table).toArray(String[]::new))
         .in(folder)

@@ -162,7 +162,7 @@ public final class TestImages {
         Layer.require(
             binaries.cache(),
             "postgres",
-            new InputHash().add("18.4.0").add(new String(script, StandardCharsets.UTF_8)),
+            new InputHash().add("18.7.0").add(new String(script, StandardCharsets.UTF_8)),
             writer -> {
               unpackPostgres(writer);
               writer.file("opt/postgres/start", LayerWriter.EXECUTABLE_MODE, script);

@@ -1,6 +1,7 @@
 package dev.weir.e2e.standalone;
 
 import dev.weir.build.HostCommand;
+import dev.weir.build.PythonVersion;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,14 +11,14 @@ import java.util.stream.Stream;
 /** The project in {@code examples/dbt}. */
 final class DbtExample {
   private static final Path EXAMPLE = RunningWeir.repositoryRoot().resolve("examples/dbt");
-  private static final String TEST_PACKAGES = "dbt-tests-adapter==1.20.0\npytest==8.4.2\n";
+  private static final String TEST_PACKAGES = "dbt-tests-adapter==1.20.0\npytest==9.2.0\n";
 
   private DbtExample() {}
 
   /** Returns a Python that has dbt and its adapter test suites, installing them on first use. */
   static HostCommand python() throws IOException {
     String requirements = Files.readString(EXAMPLE.resolve("requirements.txt")) + TEST_PACKAGES;
-    return HostCommand.of(PythonEnvironment.python(requirements).toString());
+    return HostCommand.of(PythonEnvironment.python(PythonVersion.LEGACY, requirements).toString());
   }
 
   /** Copies the example, and returns the command that runs dbt on the copy. */

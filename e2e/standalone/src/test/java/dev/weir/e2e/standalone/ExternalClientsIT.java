@@ -185,6 +185,7 @@ class ExternalClientsIT {
     command.addAll(
         List.of(
             "--add-opens=java.base/java.nio=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-cp",
             jar.toString(),
             source.toString()));

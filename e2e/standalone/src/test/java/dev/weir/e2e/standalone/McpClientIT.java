@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the MCP server with the client of the official Python SDK. */
 @OnFlights
 class McpClientIT {
-  private static final String REQUIREMENT = "mcp==2.3.0";
+  private static final String REQUIREMENT = "mcp==2.4.1";
 
   @Test
   void shouldRunTheDocumentedSnippet(RunningWeir weir) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.build.BuildCache;
 import dev.weir.build.HostCommand;
 import dev.weir.build.InputHash;
+import dev.weir.build.PythonVersion;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,7 +89,12 @@ final class PostgresClients {
 
   /** Runs a script in the environment that a requirements file among the resources defines. */
   String python(String requirements, String code, String... arguments) throws IOException {
-    Path python = PythonEnvironment.python(resource(requirements));
+    return python(PythonVersion.CURRENT, requirements, code, arguments);
+  }
+
+  String python(PythonVersion version, String requirements, String code, String... arguments)
+      throws IOException {
+    Path python = PythonEnvironment.python(version, resource(requirements));
     List<String> command =
         new ArrayList<>(List.of("env", "PGPORT=" + weir.postgresPort(), python.toString()));
     command.add(Files.writeString(Files.createTempFile(folder, "client", ".py"), code).toString());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.build.HostCommand;
+import dev.weir.build.PythonVersion;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -265,6 +266,7 @@ class PostgresClientsIT {
     assumeTrue(chromium.isPresent(), "NOT TESTED: there is no Chromium for Superset");
     String output =
         clients.python(
+            PythonVersion.LEGACY,
             "superset-requirements.txt",
             resource("superset_session.py"),
             Files.createDirectory(folder.resolve("superset")).toString(),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 /** Lints and type-checks the Python scripts of the end-to-end tests. */
 @DisabledIfEnvironmentVariable(named = "WEIR_SKIP_PYTHON", matches = "1")
 class PythonSourcesIT {
-  private static final String TOOLS = "ruff==0.17.5\nty==0.0.104\n";
+  private static final String TOOLS = "ruff==0.17.9\nty==1.6.0\n";
 
   /** The scripts that have no type annotations. Every other script must have them. */
   private static final Set<String> UNTYPED =

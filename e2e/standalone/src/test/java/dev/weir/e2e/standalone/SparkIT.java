@@ -28,7 +28,7 @@ class SparkIT {
     HostCommand.of(
             RunningWeir.repositoryRoot().resolve("mvnw").toString(), "--quiet", "--non-recursive")
         .and(
-            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
             "-Dartifact=org.apache.iceberg:" + RUNTIME + ":1.12.0",
             "-Dmdep.stripVersion",
             "-DoutputDirectory=" + folder)

@@ -108,7 +108,7 @@ final class TestingKeycloak implements AutoCloseable {
           RunningWeir.repositoryRoot().resolve("mvnw").toString(),
           "--quiet",
           "--non-recursive",
-          "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+          "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
           "-Dartifact=org.keycloak:keycloak-quarkus-dist:" + VERSION + ":tar.gz",
           "-DoutputDirectory=" + work);
       Files.move(work.resolve(name), archive, StandardCopyOption.ATOMIC_MOVE);

@@ -52,6 +52,7 @@ final class FileBytes implements StoredBytes {
   }
 
   @Override
+  @SuppressWarnings("MustBeClosedChecker") // releasing the buffer closes the arena
   public ArrowBuf buffer(long from, long length, BufferAllocator allocator) throws IOException {
     if (length == 0) {
       return allocator.getEmpty();

@@ -281,7 +281,9 @@ class JdbcTablesIT {
   @Test
   @Tag("long")
   void shouldReadADatabaseWithCatalogsAndBackticks() throws Exception {
-    install(org.mariadb.jdbc.Driver.class, "url-prefix=jdbc:mariadb://\ntls.sslMode=trust\n");
+    install(
+        org.mariadb.jdbc.Driver.class,
+        "url-prefix=jdbc:mariadb://\ntls.sslMode=trust\nplain.sslMode=disable\n");
     secret(
         "owner",
         Map.of("username", TestingMySqlServer.OWNER, "password", TestingMySqlServer.OWNER));

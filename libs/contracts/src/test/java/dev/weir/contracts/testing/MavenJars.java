@@ -51,7 +51,7 @@ public final class MavenJars {
                 root.resolve("mvnw").toString(),
                 "--batch-mode",
                 "--file=" + work.resolve("pom.xml"),
-                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies",
                 "-DoutputDirectory=" + work)
             .directory(root.toFile())
             .redirectErrorStream(true)

@@ -12,6 +12,8 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,7 @@ public final class TestingMySqlServer implements AutoCloseable {
   /** The name and the password of a user who has all privileges. */
   public static final String OWNER = "owner";
 
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
   private static final String MYSQL_VERSION = "8.4.2";
   private static final String CREATE_OWNER =
       """
@@ -176,9 +179,12 @@ public final class TestingMySqlServer implements AutoCloseable {
                 "--bind-address=127.0.0.1",
                 "--port=" + port)
             .start();
+    Instant deadline = Instant.now().plus(START_TIMEOUT);
     while (!isUp()) {
-      if (!process.isAlive()) {
-        throw new IOException("the server ended: " + Files.readString(folder.resolve("log")));
+      if (!process.isAlive() || Instant.now().isAfter(deadline)) {
+        process.destroyForcibly();
+        throw new IOException(
+            "the server did not start: " + Files.readString(folder.resolve("log")));
       }
       Thread.sleep(20);
     }
@@ -218,7 +224,7 @@ public final class TestingMySqlServer implements AutoCloseable {
   /** Connects as {@link #OWNER}. An empty name selects no database. */
   public Connection connect(String database) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:mariadb://127.0.0.1:%s/%s?allowMultiQueries=true&allowPublicKeyRetrieval=true"
+        "jdbc:mariadb://127.0.0.1:%s/%s?allowMultiQueries=true&allowPublicKeyRetrieval=true&sslMode=disable"
             .formatted(port, database),
         OWNER,
         OWNER);

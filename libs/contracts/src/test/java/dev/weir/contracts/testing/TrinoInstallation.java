@@ -51,7 +51,7 @@ public final class TrinoInstallation {
           "MAVEN_OPTS=-XX:TieredStopAtLevel=4 " + System.getenv().getOrDefault("MAVEN_OPTS", ""),
           root.resolve("mvnw").toString(),
           "--quiet",
-          "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+          "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
           "-Dartifact=io.trino:trino-server:" + TrinoProperties.VERSION + ":tar.gz",
           "-DoutputDirectory=" + work);
       // Unpack everything first, because plug-ins have hard links to files of other plug-ins.

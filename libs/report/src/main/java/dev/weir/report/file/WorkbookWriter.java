@@ -209,13 +209,10 @@ final class WorkbookWriter implements AutoCloseable {
 
   /**
    * Returns the Excel number format for a timestamp column. Excel has no time zones, so the format
-   * shows the zone name as literal text. The format must be valid XML, because fastexcel does not
-   * escape it.
+   * shows the zone name as literal text.
    */
   private String timestampFormat(Field column) {
-    return TimeScale.isZoned(column.getType())
-        ? TIMESTAMP + " &quot;" + zoneName() + "&quot;"
-        : TIMESTAMP;
+    return TimeScale.isZoned(column.getType()) ? TIMESTAMP + " \"" + zoneName() + "\"" : TIMESTAMP;
   }
 
   private String zoneName() {

@@ -46,8 +46,7 @@ record GoBuild(String name, Path module, String commands, List<String> variables
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "building " + name + " requires Go, but go is not on the PATH",
-          "Install Go 1.24 or newer (Debian: apt-get install golang-go -t bookworm-backports), then"
-              + " try again.");
+          "Install Go 1.27 or newer (https://go.dev/dl), then try again.");
     }
     progress.report("building " + name + " with Go (first run only)");
     AtomicLong packages = new AtomicLong();

@@ -54,7 +54,7 @@ public final class HostPrerequisites {
   public static List<String> missingForExecutables(String... programs) {
     return Arrays.stream(programs)
         .filter(program -> !HostCommand.exists("go") && !isBuilt(program))
-        .map(program -> "Go 1.24 or newer on the PATH, to build " + program + " once")
+        .map(program -> "Go 1.27 or newer on the PATH, to build " + program + " once")
         .toList();
   }
 

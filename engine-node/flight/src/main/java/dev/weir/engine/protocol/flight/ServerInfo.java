@@ -91,7 +91,7 @@ final class ServerInfo {
     return limits(supported(names(new SqlInfoBuilder())))
         .withFlightSqlServerName("Weir")
         .withFlightSqlServerVersion(version)
-        .withFlightSqlServerArrowVersion("18.3.0")
+        .withFlightSqlServerArrowVersion("19.0.0")
         .withFlightSqlServerReadOnly(false)
         .withFlightSqlServerSql(true)
         .withFlightSqlServerSubstrait(false)
@@ -142,8 +142,8 @@ final class ServerInfo {
   }
 
   /**
-   * Adds capability flags. The JDBC driver throws if it is asked for a flag that the server did not
-   * report.
+   * Adds capability flags. JDBC drivers before version 19 throw if they are asked for a flag that
+   * the server did not report.
    */
   private static SqlInfoBuilder supported(SqlInfoBuilder info) {
     return info.withSqlSupportsColumnAliasing(true)

@@ -469,14 +469,15 @@ class PostgresServerIT {
 
   @Test
   void shouldCheckTheTokenAtSignInAndForEveryStatement() throws IOException {
+    String token = server.copyToken(BOB);
     try (TestingPgClient wrong = new TestingPgClient(server.port()).startup("any", "weir");
         TestingPgClient elsewhere = new TestingPgClient(server.port()).startup("any", "other");
-        TestingPgClient bob = TestingPgClient.signIn(server.port(), BOB)) {
+        TestingPgClient bob = TestingPgClient.signIn(server.port(), token)) {
       assertThat(wrong.send('p', "wrong").untilReady()).containsExactly("R", "E 28P01", "closed");
       assertThat(elsewhere.send('p', ADA).untilReady()).containsExactly("R", "E 3D000", "closed");
       assertThat(bob.query("SHOW session_authorization")).contains("D bob");
 
-      server.revoke(BOB);
+      server.revoke(token);
 
       assertThat(bob.query("SELECT 1")).containsExactly("E 28P01", "closed");
     }

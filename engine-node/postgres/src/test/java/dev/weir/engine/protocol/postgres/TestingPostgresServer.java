@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -70,6 +71,13 @@ public final class TestingPostgresServer implements AutoCloseable {
 
   PostgresServer server() {
     return server;
+  }
+
+  /** Returns a further token of the same user, which a test may revoke. */
+  String copyToken(String token) {
+    String copy = token + "-" + UUID.randomUUID();
+    tokens.put(copy, tokens.get(token));
+    return copy;
   }
 
   void revoke(String token) {

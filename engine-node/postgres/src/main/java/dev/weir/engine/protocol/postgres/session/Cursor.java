@@ -75,7 +75,7 @@ final class Cursor {
       waitingSinceNanos = start;
     }
     long deadline = waitingSinceNanos + TimeUnit.MILLISECONDS.toNanos(client.stalledMillisMax());
-    while (length > 0) {
+    while (rows.size() > 0) {
       cancellation.check();
       if (reserve(length)) {
         chunks.add(ByteBuffer.wrap(Arrays.copyOf(rows.array(), length)));
