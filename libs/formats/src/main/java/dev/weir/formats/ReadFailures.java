@@ -32,8 +32,7 @@ final class ReadFailures {
       return new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "the file is not encoded in " + charset.name(),
-          "Nothing was loaded. Specify a different encoding, or omit the encoding to "
-              + "have it detected.",
+          "Nothing was loaded. Specify the encoding in which the file was saved.",
           failure);
     }
     String cause = failure instanceof EOFException ? "it is truncated" : failure.getMessage();
