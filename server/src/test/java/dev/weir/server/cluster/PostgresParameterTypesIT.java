@@ -82,6 +82,8 @@ class PostgresParameterTypesIT {
     assertThat(
             untypedWarning(weir, "UPDATE meters SET d = d * ?, p = p + ?, i = ?, id = id + ?", "1"))
         .startsWith("The parameter $4 ");
+    assertThat(untypedWarning(weir, "SELECT id % ? - 5::BIGNUM FROM meters", "1"))
+        .contains("too complex to check");
     String append = "SELECT list_append(%s, ?) FROM meters";
     String time = "2021-02-03 02:00+02";
     assertThat(untypedWarning(weir, append.formatted("seen"), time)).contains("its offset");

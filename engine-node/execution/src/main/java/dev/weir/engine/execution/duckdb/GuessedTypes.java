@@ -27,7 +27,7 @@ import org.duckdb.DuckDBConnection;
 final class GuessedTypes {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> LONG_INTEGERS =
-      Set.of("BIGINT", "UBIGINT", "HUGEINT", "UHUGEINT");
+      Set.of("BIGINT", "UBIGINT", "HUGEINT", "UHUGEINT", "BIGNUM");
   private static final int DOUBLE_DIGITS = 15;
   private static final String CAST = "OPERATOR_CAST";
 
@@ -177,7 +177,8 @@ final class GuessedTypes {
       // DuckDB has no plan for a query while the type of any parameter is open.
       JsonNode plan =
           readPlan(connection, ParameterTypes.withCasts(sql, inferTypes(hazard, replaced)));
-      if (plan.path("error").asBoolean()) {
+      // The plan of a query with a BIGNUM constant is an empty string.
+      if (plan.isMissingNode() || plan.path("error").asBoolean()) {
         return Optional.empty();
       }
       List<String> inputs = new ArrayList<>();
