@@ -19,6 +19,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -269,22 +270,52 @@ class FlightTransactionsIT {
   }
 
   @Test
-  void shouldLeaveAGuessedParameterADoubleWhereALongWouldChangeAType() throws Exception {
+  void shouldNotRoundAResultWhenAGuessedParameterIsNull() throws Exception {
     try (Connection connection = jdbc()) {
-      update(connection, "CREATE TABLE units AS SELECT 3::BIGINT AS n");
+      update(connection, "CREATE TABLE stamps AS FROM (VALUES (7), (9007199254740993)) t(id)");
 
-      try (PreparedStatement wide =
-              connection.prepareStatement("SELECT (n + ?) + 1::BIGNUM FROM units");
-          PreparedStatement skipping =
-              connection.prepareStatement("CREATE TABLE twice AS SELECT n * $2 AS v FROM units")) {
-        wide.setLong(1, 2);
-        assertThat(readColumn(wide)).containsExactly(6.0);
+      try (PreparedStatement shift =
+          connection.prepareStatement(
+              "SELECT coalesce(id + ?, id) FROM stamps WHERE id = ?::BIGINT")) {
+        shift.setNull(1, Types.BIGINT);
+        shift.setLong(2, 7);
+        assertThat(readColumn(shift)).containsExactly(7.0);
+        shift.setLong(2, 9007199254740993L);
+        assertThatThrownBy(() -> readColumn(shift)).hasStackTraceContaining("would round a value");
+      }
+    }
+  }
+
+  @Test
+  void shouldReadAWholeGuessedParameterAsALongBesideABignum() throws Exception {
+    try (Connection connection = jdbc()) {
+      update(connection, "CREATE TABLE units AS FROM (VALUES (9007199254740993), (NULL)) t(id)");
+
+      try (PreparedStatement digit =
+              connection.prepareStatement(
+                  "SELECT id % ? - (id % 7)::BIGNUM FROM units ORDER BY id");
+          PreparedStatement shift =
+              connection.prepareStatement("SELECT (max(id)::BIGNUM + ?)::VARCHAR FROM units")) {
+        digit.setLong(1, 10);
+        assertThat(readColumn(digit)).containsExactly(-2.0, null);
+        shift.setLong(1, 2);
+        assertThat(readColumn(shift)).containsExactly("9007199254740995");
+      }
+    }
+  }
+
+  @Test
+  void shouldReadAWholeGuessedParameterAsALongAfterASkippedNumber() throws Exception {
+    try (Connection connection = jdbc()) {
+      update(connection, "CREATE TABLE serials AS SELECT 9007199254740993 AS id");
+
+      try (PreparedStatement skipping =
+          connection.prepareStatement("CREATE TABLE threes AS FROM serials WHERE id % $2 = 3")) {
         skipping.setString(1, "unused");
-        skipping.setLong(2, 2);
+        skipping.setLong(2, 10);
         skipping.executeUpdate();
       }
-      assertThat(value(connection, "count(*) FROM twice WHERE v = 6 AND typeof(v) = 'DOUBLE'"))
-          .isOne();
+      assertThat(value(connection, "count(*) FROM threes")).isOne();
     }
   }
 

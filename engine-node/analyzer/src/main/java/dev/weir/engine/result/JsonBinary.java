@@ -6,7 +6,7 @@ import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.VarBinaryVector;
 
 /** Encodes binary values, and decodes the types that DuckDB exports in its own binary format. */
-final class JsonBinary {
+public final class JsonBinary {
   /** Size of the BIGNUM header, which holds the sign and length. */
   private static final int BIGNUM_HEADER_BYTES = 3;
 
@@ -40,7 +40,7 @@ final class JsonBinary {
    * Decodes a BIGNUM: a header whose first bit is the sign, followed by the big-endian magnitude,
    * which is inverted for negative values.
    */
-  static BigInteger bignum(byte[] value) {
+  public static BigInteger bignum(byte[] value) {
     boolean negative = (value[0] & 0x80) == 0;
     byte[] magnitude = Arrays.copyOfRange(value, BIGNUM_HEADER_BYTES, value.length);
     if (!negative) {

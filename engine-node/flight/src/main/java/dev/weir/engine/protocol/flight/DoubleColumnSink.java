@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.JsonBinary;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.ArrowValues;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float8Vector;
+import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.dictionary.DictionaryProvider.MapDictionaryProvider;
 import org.apache.arrow.vector.types.pojo.Field;
@@ -40,17 +42,12 @@ final class DoubleColumnSink implements BatchSink {
     this.allocator = allocator;
   }
 
-  /** Returns whether the sink can convert a column. A BIGNUM is binary in Arrow. */
-  static boolean converts(SqlType type) {
-    return type.isExactNumber() && type != SqlType.BIGNUM;
-  }
-
   @Override
   public void start(Schema schema) throws IOException {
     List<Field> fields = new ArrayList<>(schema.getFields());
     converted =
         IntStream.range(0, fields.size())
-            .filter(i -> expected.test(i) && converts(ArrowTypeMapping.typeOf(fields.get(i))))
+            .filter(i -> expected.test(i) && ArrowTypeMapping.typeOf(fields.get(i)).isExactNumber())
             .boxed()
             .toList();
     converted.forEach(column -> fields.set(column, asDouble(fields.get(column))));
@@ -84,7 +81,10 @@ final class DoubleColumnSink implements BatchSink {
   }
 
   private static void copy(FieldVector exact, Float8Vector doubles, int rows) {
-    ArrowValues.Reader values = new ArrowValues(new MapDictionaryProvider(), _ -> {}).of(exact);
+    ArrowValues.Reader values =
+        exact instanceof VarBinaryVector bignums
+            ? row -> bignums.isNull(row) ? null : JsonBinary.bignum(bignums.get(row))
+            : new ArrowValues(new MapDictionaryProvider(), _ -> {}).of(exact);
     doubles.allocateNew(rows);
     for (int row = 0; row < rows; row++) {
       Object number = values.read(row);

@@ -87,7 +87,7 @@ final class FlightParameters {
 
   /** Serializes one row of parameters as an Arrow IPC stream for inclusion in a ticket. */
   static byte[] pack(VectorSchemaRoot row, Resolution guesses, BufferAllocator allocator) {
-    if (guesses.longs().indexes().isEmpty()) {
+    if (guesses.equals(Resolution.UNCHANGED)) {
       return pack(row);
     }
     List<FieldVector> vectors = new ArrayList<>(row.getFieldVectors());

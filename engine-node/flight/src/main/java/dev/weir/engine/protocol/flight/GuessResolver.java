@@ -5,9 +5,10 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Descriptor;
-import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.Target;
+import dev.weir.engine.write.dml.ComposedSql;
 import dev.weir.types.SqlType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,18 +52,20 @@ final class GuessResolver {
     if (changesRows(statement)) {
       return new Resolution(whole, List.of());
     }
-    QueryRequest query = findQuery(statement, sent);
-    if (query == null) {
+    if (!statement.result().returnsRows()
+        && statement.execution().sources().expressions().size() != 1) {
       return Resolution.UNCHANGED;
     }
-    List<String> types = findColumnTypes(query);
+    // A NULL has no type, but the client expects the columns that a double gives.
+    List<@Nullable Object> values = whole.withoutNulls(sent.parameters());
+    List<String> types = findColumnTypes(statement, sent.withParameters(values));
     List<Integer> doubles =
         statement.effect() == StatementEffect.READ_ONLY ? listDoubles(types) : List.of();
     GuessedDoubles longs =
         whole.retain(
             candidates ->
                 matches(
-                    findColumnTypes(query.withParameters(candidates.toLongs(sent.parameters()))),
+                    findColumnTypes(statement, sent.withParameters(candidates.toLongs(values))),
                     types,
                     doubles));
     return new Resolution(longs, doubles);
@@ -73,24 +76,18 @@ final class GuessResolver {
         && (table.change() == Target.Change.ROWS || table.change() == Target.Change.MATCHING_ROWS);
   }
 
-  /** Returns the statement itself, or the query of a CREATE TABLE AS or COPY TO. */
-  private static @Nullable QueryRequest findQuery(Descriptor statement, QueryRequest sent) {
-    if (statement.result().returnsRows()) {
-      return sent;
-    }
-    List<SqlSlice> sources = statement.execution().sources().expressions();
-    // A query that skips a parameter number cannot be described with the statement's values.
-    return sources.size() == 1 && countParameters(sources.getFirst()) == sent.parameters().size()
-        ? sent.withSql(sources.getFirst().text())
-        : null;
-  }
-
-  private static long countParameters(SqlSlice query) {
-    return query.parameters().stream().map(SqlSlice.Parameter::index).distinct().count();
-  }
-
-  private List<String> findColumnTypes(QueryRequest query) {
+  private List<String> findColumnTypes(Descriptor statement, QueryRequest request) {
+    QueryRequest query = statement.result().returnsRows() ? request : sourceOf(statement, request);
     return describer.apply(query).columns().stream().map(ResultColumn::type).toList();
+  }
+
+  /** Returns the query of a CREATE TABLE AS or COPY TO, which may skip parameter numbers. */
+  private static QueryRequest sourceOf(Descriptor statement, QueryRequest request) {
+    ComposedSql query =
+        new ComposedSql().add(statement.execution().sources().expressions().getFirst());
+    List<@Nullable Object> values = new ArrayList<>();
+    query.indexes().forEach(index -> values.add(request.parameters().get(index)));
+    return request.withSql(query.text()).withParameters(values);
   }
 
   private static List<Integer> listDoubles(List<String> types) {
@@ -108,6 +105,6 @@ final class GuessResolver {
                 column ->
                     actual.get(column).equals(expected.get(column))
                         || (doubles.contains(column)
-                            && DoubleColumnSink.converts(SqlType.of(actual.get(column)))));
+                            && SqlType.of(actual.get(column)).isExactNumber()));
   }
 }

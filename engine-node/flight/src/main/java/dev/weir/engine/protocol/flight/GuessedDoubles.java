@@ -117,6 +117,13 @@ record GuessedDoubles(List<Integer> indexes) {
             .extend(candidates.subList(half, candidates.size()), test);
   }
 
+  /** Returns the values of a row, with a double for each of these parameters that is NULL. */
+  List<@Nullable Object> withoutNulls(List<@Nullable Object> row) {
+    List<@Nullable Object> values = new ArrayList<>(row);
+    indexes.stream().filter(index -> row.get(index) == null).forEach(i -> values.set(i, 1.0));
+    return values;
+  }
+
   /** Returns the values of a row, with these parameters as longs. They must be whole numbers. */
   List<@Nullable Object> toLongs(List<@Nullable Object> row) {
     List<@Nullable Object> values = new ArrayList<>(row);

@@ -174,7 +174,7 @@ public final class ComposedSql {
    * Returns, for each parameter of the composed query, its zero-based index in the user's
    * statement.
    */
-  List<Integer> indexes() {
+  public List<Integer> indexes() {
     return parameters.stream().map(Parameter::index).toList();
   }
 
