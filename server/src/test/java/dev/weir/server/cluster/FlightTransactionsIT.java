@@ -283,6 +283,14 @@ class FlightTransactionsIT {
         shift.setLong(2, 9007199254740993L);
         assertThatThrownBy(() -> readColumn(shift)).hasStackTraceContaining("would round a value");
       }
+      String create =
+          "CREATE TABLE moved AS SELECT coalesce(id + ?, id + ?) AS v FROM stamps WHERE id = 7";
+      try (PreparedStatement move = connection.prepareStatement(create)) {
+        move.setDouble(1, 2);
+        move.setNull(2, Types.DOUBLE);
+        move.executeUpdate();
+      }
+      assertThat(value(connection, "count(*) FROM moved WHERE typeof(v) = 'DOUBLE'")).isOne();
     }
   }
 

@@ -56,11 +56,14 @@ final class GuessResolver {
         && statement.execution().sources().expressions().size() != 1) {
       return Resolution.UNCHANGED;
     }
+    List<@Nullable Object> values = sent.parameters();
+    List<String> types = findColumnTypes(statement, sent);
     // A NULL has no type, but the client expects the columns that a double gives.
-    List<@Nullable Object> values = whole.withoutNulls(sent.parameters());
-    List<String> types = findColumnTypes(statement, sent.withParameters(values));
+    List<@Nullable Object> typed = whole.withoutNulls(values);
+    List<String> expected =
+        typed.equals(values) ? types : findColumnTypes(statement, sent.withParameters(typed));
     List<Integer> doubles =
-        statement.effect() == StatementEffect.READ_ONLY ? listDoubles(types) : List.of();
+        statement.effect() == StatementEffect.READ_ONLY ? listDoubles(expected) : List.of();
     GuessedDoubles longs =
         whole.retain(
             candidates ->
