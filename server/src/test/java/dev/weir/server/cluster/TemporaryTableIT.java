@@ -217,15 +217,19 @@ class TemporaryTableIT {
   }
 
   @Test
-  void shouldLimitTheTablesOfASessionAndOfATransaction() {
+  void shouldLimitTheTablesOfASession() {
     TestingSqlSession session = warehouse.admin();
     for (int i = 0; i < 100; i++) {
       session.run("CREATE TEMP TABLE t" + i + " (a INT)");
     }
     assertThat(session.fails("CREATE TEMP TABLE more (a INT)", BAD_REQUEST))
         .contains("100 temporary tables");
+  }
 
-    session.run("BEGIN");
+  @Test
+  void shouldLimitTheTablesOfATransaction() {
+    TestingSqlSession session = warehouse.admin();
+    session.run("CREATE TEMP TABLE unused (a INT)", "BEGIN");
     for (int i = 0; i < 500; i++) {
       session.run("CREATE TABLE many" + i + " (a INT)");
     }
