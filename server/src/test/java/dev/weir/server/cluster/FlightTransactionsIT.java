@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.server.testing.TestingBucketConnection;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
@@ -41,6 +42,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests transactions and temporary tables through the Flight SQL client and the JDBC driver. */
 @Timeout(120)
@@ -48,6 +51,7 @@ class FlightTransactionsIT {
   private static final Caller ADMIN = TestingQueryRunner.ADMIN;
   private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
   private static final CallOption AS_ADMIN = headers("admin");
+  private static final String WIDE_IDS = "(7), (9007199254740993), (9007199254740995)";
 
   @TempDir static Path folder;
   private static BufferAllocator allocator;
@@ -302,8 +306,12 @@ class FlightTransactionsIT {
       try (PreparedStatement digit =
               connection.prepareStatement(
                   "SELECT id % ? - (id % 7)::BIGNUM FROM units ORDER BY id");
+          PreparedStatement constant =
+              connection.prepareStatement("SELECT (count(id) + ?) + 1::BIGNUM FROM units");
           PreparedStatement shift =
               connection.prepareStatement("SELECT (max(id)::BIGNUM + ?)::VARCHAR FROM units")) {
+        constant.setLong(1, 2);
+        assertThat(readColumn(constant)).containsExactly(4.0);
         digit.setLong(1, 10);
         assertThat(readColumn(digit)).containsExactly(-2.0, null);
         shift.setLong(1, 2);
@@ -324,6 +332,99 @@ class FlightTransactionsIT {
         skipping.executeUpdate();
       }
       assertThat(value(connection, "count(*) FROM threes")).isOne();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "id % $1 | | [3.0, 1.0, 3.0]",
+        "coalesce(id % $1, id + $2) | | [3.0, 1.0, 3.0]",
+        "id % $1 + $2 | WHERE id % $1 = 1 | [null]",
+        "(id % 3 * 0.1)::DECIMAL(38, 18) * $1 | -- a comment | [0.4, 0.0, 0.8]",
+        "(id % 3)::BIGNUM + id % $1 | | [4.0, 1.0, 5.0]"
+      })
+  void shouldComputeTheDoubleColumnOfANewTableExactly(String value, String rest, String expected)
+      throws Exception {
+    String query = "SELECT id, %s AS v FROM (VALUES %s) t(id) %s";
+    try (Connection connection = jdbc();
+        PreparedStatement create =
+            connection.prepareStatement(
+                "CREATE OR REPLACE TABLE shards AS "
+                    + query.formatted(value, WIDE_IDS, rest == null ? "" : rest))) {
+      create.setLong(1, 4);
+      if (value.contains("$2")) {
+        create.setNull(2, Types.BIGINT);
+      }
+      create.executeUpdate();
+
+      try (PreparedStatement read =
+          connection.prepareStatement("SELECT v FROM shards ORDER BY id")) {
+        assertThat(readColumn(read)).hasToString(expected);
+        assertThat(read.getMetaData().getColumnType(1)).isEqualTo(Types.DOUBLE);
+      }
+    }
+  }
+
+  @Test
+  void shouldNotRoundTheDoubleColumnOfANewTable() throws Exception {
+    try (Connection connection = jdbc()) {
+      for (String value : List.of("id", "id::DECIMAL(38, 2) * 0.1")) {
+        try (PreparedStatement create =
+            connection.prepareStatement(
+                "CREATE TABLE rounded AS SELECT %s + ? AS \"it's\" FROM (VALUES (%s)) t(id)"
+                    .formatted(value, "1234567890123456789"))) {
+          create.setLong(1, 2);
+
+          assertThatThrownBy(create::executeUpdate)
+              .hasStackTraceContaining("VALUE_ERROR")
+              .hasStackTraceContaining("\"it's\" a DOUBLE, which would round a value; cast the");
+        }
+      }
+      assertThatThrownBy(() -> value(connection, "count(*) FROM rounded"))
+          .hasStackTraceContaining("TABLE_NOT_FOUND");
+    }
+  }
+
+  @Test
+  void shouldComputeTheDoubleColumnOfAnUpdateThatIsSentAsAQueryExactly() throws Exception {
+    try (Connection connection = jdbc();
+        FlightSqlClient client = client()) {
+      var create =
+          client.prepare(
+              "CREATE TABLE digits AS SELECT id % ? AS v FROM (VALUES " + WIDE_IDS + ") t(id)",
+              AS_ADMIN);
+      try (VectorSchemaRoot row = VectorSchemaRoot.create(create.getParameterSchema(), allocator)) {
+        ((Float8Vector) row.getVector(0)).setSafe(0, 10);
+        row.setRowCount(1);
+        create.setParameters(row);
+        var unused = create.execute(AS_ADMIN);
+        create.close(AS_ADMIN);
+      }
+
+      assertThat(value(connection, "sum(v) FROM digits WHERE typeof(v) = 'DOUBLE'")).isEqualTo(15);
+    }
+  }
+
+  @Test
+  void shouldExportTheSameNamesAndOrderWhenAGuessedParameterIsWhole() throws Exception {
+    try (TestingBucketConnection bucket = new TestingBucketConnection(folder.resolve("secrets"));
+        Connection connection = jdbc()) {
+      update(connection, bucket.createSql("lake", false));
+      update(connection, "CREATE TABLE keys AS FROM (VALUES " + WIDE_IDS + ") t(id)");
+      String copy = "COPY (SELECT id % $2, id FROM keys ORDER BY id DESC) TO 'connection:lake/";
+      for (double divisor : new double[] {10.5, 10}) {
+        try (PreparedStatement export = connection.prepareStatement(copy + divisor + ".csv'")) {
+          export.setString(1, "unused");
+          export.setDouble(2, divisor);
+          export.executeUpdate();
+        }
+      }
+
+      String header = bucket.read("10.5.csv").lines().findFirst().orElseThrow();
+      assertThat(bucket.read("10.0.csv").lines())
+          .containsExactly(header, "5.0,9007199254740995", "3.0,9007199254740993", "7.0,7");
     }
   }
 

@@ -5,12 +5,14 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.write.dml.ComposedSql;
 import dev.weir.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,8 @@ final class GuessResolver {
   private final Function<QueryRequest, StatementDescription> describer;
 
   /**
-   * @param doubleColumns the zero-based result columns that a {@link DoubleColumnSink} must convert
-   *     back to DOUBLE
+   * @param doubleColumns the zero-based columns that a {@link DoubleColumnSink} or {@link
+   *     #retainDoubles} must convert back to DOUBLE
    */
   record Resolution(GuessedDoubles longs, List<Integer> doubleColumns) {
     static final Resolution UNCHANGED = new Resolution(GuessedDoubles.NONE, List.of());
@@ -58,12 +60,10 @@ final class GuessResolver {
     }
     List<@Nullable Object> values = sent.parameters();
     List<String> types = findColumnTypes(statement, sent);
-    // A NULL has no type, but the client expects the columns that a double gives.
-    List<@Nullable Object> typed = whole.withoutNulls(values);
-    List<String> expected =
-        typed.equals(values) ? types : findColumnTypes(statement, sent.withParameters(typed));
     List<Integer> doubles =
-        statement.effect() == StatementEffect.READ_ONLY ? listDoubles(expected) : List.of();
+        statement.result().returnsRows()
+            ? findAdvertisedDoubles(statement, sent, whole, types)
+            : listDoubles(types);
     GuessedDoubles longs =
         whole.retain(
             candidates ->
@@ -72,6 +72,32 @@ final class GuessResolver {
                     types,
                     doubles));
     return new Resolution(longs, doubles);
+  }
+
+  /**
+   * Returns a CREATE TABLE AS or COPY TO whose query converts columns back to DOUBLE.
+   *
+   * @param request the statement with the resolved values
+   * @param expected tests whether a column is among the resolution's {@code doubleColumns}
+   */
+  QueryRequest retainDoubles(QueryRequest request, IntPredicate expected) {
+    Descriptor statement = parser.apply(request);
+    List<ResultColumn> columns = describer.apply(sourceOf(statement, request)).columns();
+    return request.withSql(
+        DoubleColumnQuery.convert(request.sql(), queryOf(statement), columns, expected));
+  }
+
+  private List<Integer> findAdvertisedDoubles(
+      Descriptor statement, QueryRequest sent, GuessedDoubles whole, List<String> types) {
+    if (statement.effect() != StatementEffect.READ_ONLY) {
+      return List.of();
+    }
+    // A NULL has no type, but the client expects the columns that a double gives.
+    List<@Nullable Object> typed = whole.withoutNulls(sent.parameters());
+    return listDoubles(
+        typed.equals(sent.parameters())
+            ? types
+            : findColumnTypes(statement, sent.withParameters(typed)));
   }
 
   private static boolean changesRows(Descriptor statement) {
@@ -86,11 +112,14 @@ final class GuessResolver {
 
   /** Returns the query of a CREATE TABLE AS or COPY TO, which may skip parameter numbers. */
   private static QueryRequest sourceOf(Descriptor statement, QueryRequest request) {
-    ComposedSql query =
-        new ComposedSql().add(statement.execution().sources().expressions().getFirst());
+    ComposedSql query = new ComposedSql().add(queryOf(statement));
     List<@Nullable Object> values = new ArrayList<>();
     query.indexes().forEach(index -> values.add(request.parameters().get(index)));
     return request.withSql(query.text()).withParameters(values);
+  }
+
+  private static SqlSlice queryOf(Descriptor statement) {
+    return statement.execution().sources().expressions().getFirst();
   }
 
   private static List<Integer> listDoubles(List<String> types) {

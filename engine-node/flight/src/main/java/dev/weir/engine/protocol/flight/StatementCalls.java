@@ -130,10 +130,13 @@ final class StatementCalls {
     CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
     StatementTicket ticket = statement.ticket(scope.session());
     if (statement.description().effect() != StatementEffect.READ_ONLY) {
-      List<@Nullable Object> parameters =
-          FlightParameters.unpack(ticket.parameters(), allocator).values();
-      Supplier<QueryRequest> request = () -> request(scope, statement, parameters);
-      return executedInfo(scope, ticket.sql(), parse(request.get()), request, descriptor);
+      FlightParameters.Unpacked bound = FlightParameters.unpack(ticket.parameters(), allocator);
+      Supplier<QueryRequest> resolved = () -> request(scope, statement, bound.values());
+      Supplier<QueryRequest> request =
+          bound.keys().isEmpty()
+              ? resolved
+              : () -> guesses.retainDoubles(resolved.get(), bound::expectsDouble);
+      return executedInfo(scope, ticket.sql(), parse(resolved.get()), request, descriptor);
     }
     RunningStatements.Run eager = startEagerly(caller, ticket);
     if (eager != null) {
@@ -303,13 +306,20 @@ final class StatementCalls {
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
         List<@Nullable Object> sent = FlightParameters.row(batch, row);
-        List<@Nullable Object> values =
-            guesses
-                .resolve(
-                    guessed.wholeIn(batch, row, row + 1), () -> request(scope, statement, sent))
-                .longs()
-                .toLongs(sent);
-        changed += execute(scope, sql, parsed, () -> request(scope, statement, values));
+        GuessResolver.Resolution resolution =
+            guesses.resolve(
+                guessed.wholeIn(batch, row, row + 1), () -> request(scope, statement, sent));
+        List<@Nullable Object> values = resolution.longs().toLongs(sent);
+        List<Integer> doubles = resolution.doubleColumns();
+        Supplier<QueryRequest> resolved = () -> request(scope, statement, values);
+        changed +=
+            execute(
+                scope,
+                sql,
+                parsed,
+                doubles.isEmpty()
+                    ? resolved
+                    : () -> guesses.retainDoubles(resolved.get(), doubles::contains));
       }
     } while (rows.next());
     return changed;
