@@ -83,8 +83,9 @@ final class GuessResolver {
   QueryRequest retainDoubles(QueryRequest request, IntPredicate expected) {
     Descriptor statement = parser.apply(request);
     List<ResultColumn> columns = describer.apply(sourceOf(statement, request)).columns();
-    return request.withSql(
-        DoubleColumnQuery.convert(request.sql(), queryOf(statement), columns, expected));
+    return DoubleColumnQuery.convert(queryOf(statement), columns, expected)
+        .map(request::withSql)
+        .orElse(request);
   }
 
   private List<Integer> findAdvertisedDoubles(
