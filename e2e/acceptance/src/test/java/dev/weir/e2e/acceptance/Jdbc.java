@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs JDBC queries that return one column. */
+/** Runs JDBC updates, and queries that return one column. */
 final class Jdbc {
   private Jdbc() {}
 
@@ -37,6 +37,15 @@ final class Jdbc {
         rows.next();
         return rows.getLong(1);
       }
+    }
+  }
+
+  /** Runs an update with one parameter. */
+  static void update(String url, String sql, long parameter) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        PreparedStatement update = connection.prepareStatement(sql)) {
+      update.setLong(1, parameter);
+      update.executeUpdate();
     }
   }
 
