@@ -3,7 +3,7 @@
 /** @import { Options } from './options.mjs' */
 /** @import { Suite } from './project.mjs' */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { runJob, schedule } from './jobs.mjs';
 import { readLogs } from './log.mjs';
 import {
@@ -16,14 +16,15 @@ import {
   selectModules,
 } from './maven.mjs';
 import { ExitError, parseOptions, USAGE } from './options.mjs';
-import { installPrerequisites, precompileCluster, USER_CACHE } from './prerequisites.mjs';
+import { installPrerequisites, standardPath, USER_CACHE } from './prerequisites.mjs';
 import { execute } from './process.mjs';
-import { findSuites, ROOT, readList, WEB_APP } from './project.mjs';
+import { findSuites, ROOT, RUNNER, readList, WEB_APP } from './project.mjs';
 import { groupIntoJobs, isInTier, selectShard } from './selection.mjs';
-import { classTimes, succeeded, summarize } from './summary.mjs';
+import { classTimes, describeMissing, succeeded, summarize } from './summary.mjs';
 import { expectedSeconds, parseTimes, TIMES_FILE, updateTimes } from './times.mjs';
 
 const RESULTS = join(ROOT, 'target/tests/results');
+const IS_CI = process.env.CI === 'true';
 
 /** Returns the exit status. @param {Options} options */
 async function main(options) {
@@ -45,15 +46,17 @@ async function main(options) {
 
   if (!flags.has('append')) rmSync(RESULTS, { recursive: true, force: true });
   mkdirSync(RESULTS, { recursive: true });
-  if (options.reactor.length === 0) precompileCluster(tier);
+  const missing = providePrograms(options);
   // The linters need only the sources, so they use the CPU time that the other steps leave idle.
   const linted = flags.has('no-build') ? undefined : runJob(lintJob(modules, options), RESULTS);
   // Install the test tools first, so that the build and the parallel jobs do not replace the packages.
   const needsNpm = modules.some((module) => /^(web|server|codestyle|e2e\/.*)$/.test(module));
-  const installed = needsNpm ? execute(['web/ui/build.sh', 'install']) : 0;
-  const missing = installPrerequisites(tier);
-  if ((await installed) !== 0) return 4;
+  if (needsNpm && (await execute(['web/ui/build.sh', 'install'])) !== 0) return 4;
   if (!flags.has('no-build')) await build(modules, options);
+  const built = process.uptime();
+  console.log(
+    `weir test: running the ${options.names.length > 0 ? 'named' : tier} tests; logs: ${relative(ROOT, RESULTS)}`,
+  );
   linkArtifacts();
   deleteFailsafeSummaries();
 
@@ -75,9 +78,29 @@ async function main(options) {
     );
   }
   const hint = tier === 'all' ? '' : '; ./weir test --all runs all tiers';
-  console.log(`\nweir test: ran ${tier} tests in ${(process.uptime() / 60).toFixed(1)} min${hint}`);
+  const [preparing, testing] = [built, process.uptime() - built].map((seconds) => (seconds / 60).toFixed(1));
+  console.log(`\nweir test: ${preparing} min to prepare and build, ${testing} min for the tests${hint}`);
+  // The nodes of another cluster cannot do all that those of the test cluster can.
+  const allowsSkips = !IS_CI || flags.has('kind') || options.kubeconfig !== undefined;
+  if (!allowsSkips && entries.some(({ kind }) => kind === 'skipped')) {
+    console.log('weir test: with CI=true, a skipped test fails the run');
+  }
   if (printsSummary) console.log(summarize(entries, missing));
-  return succeeded(entries) ? 0 : 1;
+  return succeeded(entries, allowsSkips) ? 0 : 1;
+}
+
+/** Gives the tests the programs of their tier, and returns those that are missing. @param {Options} options */
+function providePrograms({ tier, names }) {
+  // An integration test that is selected by name can belong to the extended tier.
+  if (tier === 'standard' && !names.some((name) => name.startsWith('-Dit.test='))) {
+    process.env.PATH = standardPath(join(ROOT, 'target/tests/path'));
+    return [];
+  }
+  const missing = installPrerequisites(tier === 'standard' ? 'extended' : tier);
+  if (IS_CI && missing.length > 0) {
+    throw new ExitError(3, `with CI=true, a missing program fails the run.\n${describeMissing(missing)}`);
+  }
+  return missing;
 }
 
 /** Many container images disable Python's bytecode cache, so that each client would compile its packages again. */
@@ -121,13 +144,14 @@ function scriptJob({ name }) {
           `--reporter=${runner}/vitest-reporter.mjs`,
         ]
       : [
-          '.ci/check',
+          ...(name === RUNNER.name ? ['.ci/check'] : ['node', '--test']),
           '--test-reporter=spec',
           '--test-reporter-destination=stdout',
           `--test-reporter=${runner}/node-reporter.mjs`,
           `--test-reporter-destination=${directory}/node.tsv`,
+          ...(name === RUNNER.name ? [] : [name]),
         ];
-  return { name, slots: 1, command, expected: [] };
+  return { name, slots: 1, command, modules: [] };
 }
 
 // The default handlers would skip the exit listeners, which end the child processes.

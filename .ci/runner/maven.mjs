@@ -2,7 +2,7 @@
 /** @import { Job } from './jobs.mjs' */
 /** @import { Options } from './options.mjs' */
 /** @import { Suite } from './project.mjs' */
-import { existsSync, linkSync, mkdirSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ExitError } from './options.mjs';
 import { execute } from './process.mjs';
@@ -12,6 +12,8 @@ import { slots, tagOptions } from './selection.mjs';
 const MAVEN = ['./mvnw', '-B', '-ntp'];
 const LISTENER = 'libs/testlog';
 const REPOSITORY = join(ROOT, 'target/tests/repository');
+const BUILD_LOG = 'target/tests/build.log';
+const BUILD_LINES_MAX = 150;
 
 /** Returns the paths of the modules that the options select. @param {Options} options */
 export async function selectModules({ reactor, maven }) {
@@ -69,15 +71,28 @@ export function lintJob(modules, options) {
     name: 'Java linters',
     slots: 0,
     command: () => ['nice', '-n', '10', ...reactorCommand(modules, options), '--quiet', 'validate'],
-    expected: [],
+    modules: [],
   };
 }
 
 /** Compiles and packages, without repeating {@link lintJob}. @param {string[]} modules @param {Options} options */
 export async function build(modules, options) {
   const skips = ['-DskipTests', '-Denforcer.skip', '-Dspotless.check.skip', '-Dcheckstyle.skip'];
-  const status = await execute([...reactorCommand(modules, options), 'package', ...skips]);
-  if (status !== 0) throw new ExitError(4, "the build failed, so no test ran. See Maven's errors above.");
+  console.log(`weir test: building (the first build also downloads dependencies; log: ${BUILD_LOG})`);
+  writeFileSync(join(ROOT, BUILD_LOG), '');
+  const status = await execute([...reactorCommand(modules, options), 'package', ...skips], (line) =>
+    appendFileSync(join(ROOT, BUILD_LOG), `${line}\n`),
+  );
+  if (status === 0) return;
+  // Maven repeats its errors at the end, but those of the web app's build are only further up.
+  const lines = read(BUILD_LOG).split('\n');
+  console.log(
+    lines
+      .filter((line) => !line.startsWith('[INFO] '))
+      .slice(-BUILD_LINES_MAX)
+      .join('\n'),
+  );
+  throw new ExitError(4, `the build failed, so no test ran. The full output is in ${BUILD_LOG}.`);
 }
 
 /**
@@ -125,7 +140,13 @@ export function classesJob(suites, { tier, maven }) {
     name: modules.join(', '),
     slots: slots(suites, tier),
     command: testCommand(modules, names, [...tagOptions(tier, suites), ...maven]),
-    expected: filtered ? [] : certain.map(({ name }) => name),
+    modules: findModules()
+      .filter(({ path }) => modules.includes(path))
+      .map(({ path, artifact }) => {
+        /** @param {Suite[]} some */
+        const own = (some) => some.filter(({ module }) => module === path).map(({ name }) => name);
+        return { path, artifact, suites: own(suites), expected: filtered ? [] : own(certain) };
+      }),
   };
 }
 
@@ -135,7 +156,7 @@ export function namedTestsJob(modules, { tier, names, maven }) {
     name: 'named tests',
     slots: 1,
     command: testCommand(modules, names, [...tagOptions(tier, []), ...maven]),
-    expected: [],
+    modules: [],
   };
 }
 

@@ -2,9 +2,10 @@
 
 export const USAGE = `Usage: ./weir test [OPTION...] [MAVEN OPTION...]
 
-Runs the standard tier: linters, unit tests, short integration tests and acceptance on the archive.
+Runs the standard tier: linters, unit tests, short integration tests and a tour of the archive.
+It needs only the JDK and Node.js. With CI=true, a missing program or a skipped test fails the run.
 
-  --extended         only the second tier: the other integration tests and acceptance on pods
+  --extended         only the second tier: the other integration tests, the browser and pods
   --long             only the tests with the tag "long"
   --all              all three tiers
   --shard K/N        part K of N disjoint parts of the selected tests
@@ -19,7 +20,7 @@ Runs the standard tier: linters, unit tests, short integration tests and accepta
   -rf :web           this module and the following ones
   -Dtest=NAME        only these unit tests; -Dit.test=NAME for integration tests
 
-Exit status: 1 if a test failed or none ran, 2 for invalid options, 3 for a missing tool, 4 if the build failed.`;
+Exit status: 1 if a test failed or none ran, 2 for invalid options, 3 for a missing program, 4 if the build failed.`;
 
 /** An error that ends the run with a message and an exit status. */
 export class ExitError extends Error {

@@ -1,118 +1,143 @@
-// Installs the programs that tests need, if that is possible without a prompt.
+// The programs that the extended and long tiers need. The standard tier needs only the JDK and Node.js.
 /** @import { Tier } from './options.mjs' */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { ROOT, read } from './project.mjs';
+import { delimiter, join, resolve } from 'node:path';
+import { read } from './project.mjs';
 
 /** The cache that all clones share. */
 export const USER_CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'weir');
 
-const PYTHON = `python${read('.python-version').trim()}`;
+/**
+ * @typedef {object} Program
+ * @property {string} command
+ * @property {string} purpose
+ * @property {string} [apt] Its Debian packages, if there are suitable ones.
+ * @property {string} [install] Otherwise, the command that installs it.
+ */
 
-/** The command, its purpose, and its Debian packages if there are suitable ones. */
-const STANDARD = [
-  ['shellcheck', 'linting shell scripts', 'shellcheck'],
-  ['mariadbd', 'tests of MariaDB as a connection and as the metadata DB', 'mariadb-server-core'],
-  ['psql', 'tests with psql', 'postgresql-client'],
-  ['odbcinst', 'tests with ODBC', 'odbcinst unixodbc odbc-postgresql'],
-  ['pgbouncer', 'tests of the metadata DB behind PgBouncer', 'pgbouncer'],
-  ['redis-server', 'tests of Redis 7 ACL users', 'redis-server'],
-  ['python3', 'downloading kubectl, Helm and Envoy', 'python3 python3-venv'],
-  [PYTHON, 'tests with PyIceberg and ADBC'],
-  ['python3.11', 'tests with dbt, Superset and TPC-DS data', 'python3.11-venv'],
-  ['go', 'building the test cluster (Go 1.27 or newer)'],
+const PYTHON_VERSION = read('.python-version').trim();
+const ACTIONLINT_PREFIX = join(USER_CACHE, 'actionlint-1.7.12');
+const CONDA = '--yes --override-channels --channel=conda-forge';
+
+/** @type {Program} */
+const BROWSER = {
+  command: 'chromium-headless-shell',
+  purpose: 'browser tests',
+  apt: 'chromium-headless-shell fonts-liberation',
+};
+/** @type {Program} */
+const ACTIONLINT = {
+  command: 'actionlint',
+  purpose: 'linting the GitHub workflows',
+  install: `micromamba create ${CONDA} --no-deps --prefix '${ACTIONLINT_PREFIX}' actionlint=1.7.12`,
+};
+/** @type {Program[]} */
+const EXTENDED = [
+  BROWSER,
+  ACTIONLINT,
+  { command: 'shellcheck', purpose: 'linting shell scripts', apt: 'shellcheck' },
+  { command: 'mariadbd', purpose: 'tests with MariaDB', apt: 'mariadb-server-core' },
+  { command: 'psql', purpose: 'tests with psql', apt: 'postgresql-client' },
+  { command: 'odbcinst', purpose: 'tests with ODBC', apt: 'odbcinst unixodbc odbc-postgresql' },
+  { command: 'pgbouncer', purpose: 'tests with PgBouncer', apt: 'pgbouncer' },
+  { command: 'redis-server', purpose: 'tests of Redis 7 ACL users', apt: 'redis-server' },
+  { command: 'openssl', purpose: 'tests of PostgreSQL with TLS', apt: 'openssl' },
+  { command: 'mount', purpose: 'tests of full disks', apt: 'mount' },
+  { command: 'ip', purpose: 'tests on pods', apt: 'iproute2' },
+  { command: 'nsenter', purpose: 'tests on pods', apt: 'util-linux' },
+  { command: 'sysctl', purpose: 'tests on pods', apt: 'procps' },
+  {
+    command: `python${PYTHON_VERSION}`,
+    purpose: 'tests with dbt and other Python clients',
+    install: `uv python install ${PYTHON_VERSION}`,
+  },
+  {
+    command: 'go',
+    purpose: 'building the test cluster',
+    install: `micromamba install ${CONDA} 'go>=1.27'`,
+  },
 ];
-const PODS = [
-  ['ip', 'tests on pods', 'iproute2'],
-  ['nsenter', 'tests on pods', 'util-linux'],
-  ['sysctl', 'tests on pods', 'procps'],
-];
+/** @type {Program[]} */
 const LONG = [
-  ['pgbench', 'the kill test of streams', 'postgresql postgresql-client'],
-  ['micromamba', 'tests of MySQL as the metadata DB'],
+  { command: 'pgbench', purpose: 'the kill test of streams', apt: 'postgresql postgresql-client' },
+  {
+    command: 'micromamba',
+    purpose: 'tests with MySQL',
+    install: 'bash <(curl -L https://micro.mamba.pm/install.sh)',
+  },
 ];
-const BROWSER = ['chromium-headless-shell', 'browser tests', 'chromium-headless-shell fonts-liberation'];
-const ACTIONLINT = ['actionlint', 'linting the GitHub workflows (installed if micromamba is present)'];
-const ACTIONLINT_VERSION = '1.7.12';
+
+/** Programs that many machines have, but the README does not require. */
+const UNDECLARED = /^(python|pip|chromium|apt-get$|kubectl$|helm$|docker$|gcc$|make$)/;
+
+const folders = () => (process.env.PATH ?? '').split(delimiter).filter(existsSync);
 
 /** @param {string} command */
-const exists = (command) => spawnSync('sh', ['-c', `command -v ${command}`]).status === 0;
+export const exists = (command) => folders().some((folder) => existsSync(join(folder, command)));
 
-/** @param {string[][]} programs */
-const missingOf = (programs) => programs.filter(([command]) => !exists(command));
+/** @param {Program} program */
+const isMissing = (program) => !exists(program.command) && !(program === BROWSER && exists('chromium'));
 
-/** @param {string[]} args */
-function aptGet(...args) {
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  return spawnSync('apt-get', ['-y', '-qq', ...args], { env, stdio: 'ignore' }).status === 0;
-}
+/** @param {string} command */
+const succeeds = (command) =>
+  spawnSync('bash', ['-c', command], {
+    env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
+    stdio: 'ignore',
+  }).status === 0;
 
-/** Installs the missing programs that have Debian packages. @param {string[][]} programs */
-function install(programs) {
-  const groups = missingOf(programs).flatMap(([, , packages]) => (packages ? [packages.split(' ')] : []));
+/** Installs Debian packages, if that is possible without a prompt. @param {string[]} groups */
+function installPackages(groups) {
   if (groups.length === 0 || process.getuid?.() !== 0 || !exists('apt-get')) return;
-  console.error(`weir test: installing ${groups.flat().join(' ')}`);
-  aptGet('update');
-  /** @param {string[]} packages */
-  const add = (packages) => aptGet('install', '--no-install-recommends', ...packages);
+  console.log(`weir test: installing ${groups.join(' ')}`);
+  succeeds('apt-get update');
+  /** @param {string} packages */
+  const add = (packages) => succeeds(`apt-get install -y --no-install-recommends ${packages}`);
   // One call is the fastest, but a single unavailable package fails all of it.
-  if (!add(groups.flat())) groups.forEach(add);
+  if (!add(groups.join(' '))) groups.forEach(add);
 }
 
-/** Returns whether actionlint is on the PATH after trying to install it. Debian has no package. */
-function installActionlint() {
-  const prefix = join(USER_CACHE, `actionlint-${ACTIONLINT_VERSION}`);
-  process.env.PATH += delimiter + join(prefix, 'bin');
-  if (!exists('actionlint') && exists('micromamba')) {
-    console.error('weir test: installing actionlint for linting the GitHub workflows');
-    const options = [
-      '--yes',
-      '--no-deps',
-      '--override-channels',
-      '--channel=conda-forge',
-      '--prefix',
-      prefix,
-    ];
-    spawnSync('micromamba', ['create', ...options, `actionlint=${ACTIONLINT_VERSION}`], { stdio: 'ignore' });
-  }
-  return exists('actionlint');
-}
-
-/** Installs a tier's programs and describes those that remain missing. @param {Tier} tier */
+/** Installs the programs of a tier and returns those that remain missing. @param {Exclude<Tier, 'standard'>} tier */
 export function installPrerequisites(tier) {
-  const all = [...STANDARD, ...PODS, ...LONG];
-  const needed = { standard: STANDARD, extended: [...STANDARD, ...PODS], long: all, all }[tier];
-  install([...needed, BROWSER]);
-  const missing = missingOf(needed);
-  if (!installActionlint()) missing.push(ACTIONLINT);
-  // The headless shell uses fewer resources than the full browser, which is the fallback.
-  if (!exists(BROWSER[0]) && !exists('chromium')) {
-    missing.push(BROWSER);
-    process.env.WEIR_SKIP_BROWSER = '1';
-  }
-  if (!exists(PYTHON)) process.env.WEIR_SKIP_PYTHON = '1';
-  return missing.map(
-    ([command, purpose, packages]) =>
-      `${purpose}: ${command} is not on the PATH${packages ? ` (Debian: apt-get install ${packages})` : ''}`,
-  );
+  const needed = tier === 'extended' ? EXTENDED : [...EXTENDED, ...LONG];
+  // Debian puts servers where only root searches.
+  process.env.PATH = [process.env.PATH, '/usr/sbin', join(ACTIONLINT_PREFIX, 'bin')].join(delimiter);
+  installPackages(needed.filter(isMissing).flatMap(({ apt }) => apt ?? []));
+  if (isMissing(ACTIONLINT) && exists('micromamba')) succeeds(installCommands([ACTIONLINT])[0]);
+  if (isMissing(BROWSER)) process.env.WEIR_SKIP_BROWSER = '1';
+  return needed.filter(isMissing);
+}
+
+/** Returns the shell commands that install these programs. @param {Program[]} programs */
+export function installCommands(programs) {
+  const packages = programs.flatMap(({ apt }) => apt ?? []);
+  return [
+    ...(packages.length > 0 ? [`sudo apt-get install ${packages.join(' ')}`] : []),
+    ...programs.flatMap(({ install }) => install ?? []),
+  ];
 }
 
 /**
- * A new machine compiles etcd for a minute, and without micromamba Kubernetes for ten. Starts that at low priority,
- * with the same options as GoBuild, to use the core that installations and downloads leave idle.
- * @param {Tier} tier
+ * Returns a PATH without the programs of the other tiers, so that a standard test which needs one is not green on a
+ * machine that happens to have it. A directory with such a program is replaced by links to its other programs.
+ * @param {string} directory Receives the links. @param {string[]} path
  */
-export function precompileCluster(tier) {
-  if (!exists('go')) return;
-  const all = tier === 'standard' ? ['./kubernetes'] : ['./...', 'tool'];
-  const programs = exists('micromamba') ? ['go.etcd.io/etcd/server/v3'] : all;
-  const go = ['go', 'list', '-export', '-deps', '-trimpath', '-gcflags=all=-dwarf=false', ...programs];
-  const child = spawn('nice', ['-n', '19', ...go], {
-    cwd: join(ROOT, 'e2e/cluster/go'),
-    env: { ...process.env, CGO_ENABLED: '0', GOGC: '400' },
-    stdio: 'ignore',
-  });
-  child.unref();
-  process.on('exit', () => child.kill());
+export function standardPath(directory, path = folders()) {
+  const commands = [...EXTENDED, ...LONG].map(({ command }) => command);
+  /** @param {string} name */
+  const isHidden = (name) => commands.includes(name) || UNDECLARED.test(name);
+  rmSync(directory, { recursive: true, force: true });
+  return path
+    .map((folder, index) => {
+      const names = readdirSync(folder);
+      if (!names.some(isHidden)) return folder;
+      const links = join(directory, String(index));
+      mkdirSync(links, { recursive: true });
+      for (const name of names.filter((name) => !isHidden(name))) {
+        symlinkSync(resolve(folder, name), join(links, name));
+      }
+      return links;
+    })
+    .join(delimiter);
 }

@@ -8,7 +8,7 @@ export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /**
  * @typedef {{path: string, artifact: string}} Module
  * @typedef {object} Suite The unit of selection: a test class, or a script that runs checks and tests.
- * @property {string} name The class name without `dev.weir.`, or the directory that the script tests.
+ * @property {string} name The class name without `dev.weir.`, or the path that the script tests.
  * @property {string} module The module's path.
  * @property {'Test' | 'IT' | 'E2E' | 'script'} kind
  * @property {'none' | 'some' | 'all'} long Whether methods or the whole class have the tag "long".
@@ -19,6 +19,8 @@ export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export const WEB_APP = { name: 'web/ui', module: 'web', kind: 'script', long: 'none', ordered: false };
 /** @type {Suite} */
 export const RUNNER = { ...WEB_APP, name: '.ci', module: 'codestyle' };
+/** @type {Suite} */
+export const SCRIPT_LINT = { ...RUNNER, name: '.ci/runner/scripts.lint.mjs' };
 
 /** @param {string[]} path */
 export const read = (...path) => readFileSync(join(ROOT, ...path), 'utf8');
@@ -50,7 +52,7 @@ export function findSuites() {
       .sort()
       .map((file) => ({ module, file, text: read(directory, file) }));
   });
-  return [WEB_APP, RUNNER, ...parseSuites(sources)];
+  return [WEB_APP, RUNNER, SCRIPT_LINT, ...parseSuites(sources)];
 }
 
 /**

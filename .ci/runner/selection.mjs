@@ -1,9 +1,11 @@
 // Assigns suites to tiers, shards and jobs. Pure and deterministic, so that all machines compute the same shards.
 /** @import { Shard, Tier } from './options.mjs' */
 /** @import { Suite } from './project.mjs' */
-import { SLOTS } from './jobs.mjs';
 
 /** @typedef {Suite & {seconds: number}} TimedSuite */
+
+/** Tests often wait for servers, so two cores need three jobs to stay busy. */
+export const SLOTS = 3;
 
 /** Shorter modules share a Maven process, whose start costs several seconds. */
 const BATCH_SECONDS_MAX = 150;
@@ -11,12 +13,16 @@ const BATCH_SECONDS_MAX = 150;
 /** Whether a pattern matches the class's simple or qualified name. @param {string} pattern @param {Suite} suite */
 export const matches = (pattern, suite) => `.${suite.name}`.endsWith(`.${pattern}`);
 
+/** Whether an entry of extended.txt names a suite, or the module of an integration test. @param {string} entry @param {Suite} suite */
+export const isListed = (entry, suite) =>
+  matches(entry, suite) || (suite.kind === 'IT' && entry === suite.module);
+
 /**
  * Whether a suite has tests in a tier.
  * @param {Suite} suite @param {Tier} tier @param {string[]} extended The entries of extended.txt.
  */
 export function isInTier(suite, tier, extended) {
-  const isExtended = suite.kind === 'E2E' || extended.some((pattern) => matches(pattern, suite));
+  const isExtended = suite.kind === 'E2E' || extended.some((entry) => isListed(entry, suite));
   return {
     standard: suite.long !== 'all' && !isExtended,
     extended: suite.long !== 'all' && isExtended,

@@ -49,11 +49,11 @@ test('the standard tier has the archive and the web app, and the extended tier p
   }
 });
 
-test('each entry of extended.txt names one integration test', () => {
-  for (const entry of extended) {
-    assert.deepEqual(
-      suites.filter((suite) => matches(entry, suite)).map(({ kind }) => kind),
-      ['IT'],
+test('each entry of extended.txt names a module, one integration test or one script', () => {
+  for (const entry of extended.filter((entry) => !suites.some(({ module }) => module === entry))) {
+    assert.match(
+      String(suites.filter((suite) => matches(entry, suite)).map(({ kind }) => kind)),
+      /^(IT|script)$/,
       entry,
     );
   }

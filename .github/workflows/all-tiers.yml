@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/test-tools
       # Root is needed for the test cluster's nodes, and to install packages.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./weir test --all --shard "$SHARD"
+      - run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./weir test --all --shard "$SHARD"
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
       - if: failure()

@@ -22,7 +22,7 @@ public final class TestingDisk implements AutoCloseable {
     Files.createDirectories(folder);
     assumeTrue(
         run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "none", folder.toString()) == 0,
-        "skipped: a small disk cannot be mounted here, that needs root on Linux");
+        "NOT TESTED: mounting a small disk needs Linux and root (run the tests with sudo)");
     return new TestingDisk(folder);
   }
 
