@@ -101,12 +101,7 @@ public final class TestingIcebergServer implements AutoCloseable {
                 query(uri),
                 headers,
                 exchange.getRequestBody().readAllBytes(),
-                new Caller(
-                    principal.getTenant(),
-                    principal.getName(),
-                    principal.getDisplayName(),
-                    principal.getRolesList(),
-                    principal.getAdmin())));
+                Caller.of(principal)));
   }
 
   private static Map<String, String> query(URI uri) {

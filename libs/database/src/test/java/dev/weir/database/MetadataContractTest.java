@@ -12,6 +12,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.audit.AuditEntry;
 import dev.weir.database.audit.AuditIdGenerator;
 import dev.weir.database.audit.AuditRepository;
@@ -60,8 +61,8 @@ import org.junit.jupiter.api.Test;
 
 /** The contract that every supported metadata database must satisfy. */
 abstract class MetadataContractTest extends ContentIdentityContractTest {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), true);
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller ADA = TestingCallers.admin("default", "ada", "Ada");
+  private static final Caller BOB = TestingCallers.user("default", "bob", "Bob");
   private static final ContentKey KEY =
       new ContentKey("default", ContentKind.DASHBOARD, "ops~on-time");
 
@@ -276,7 +277,7 @@ abstract class MetadataContractTest extends ContentIdentityContractTest {
     List<String> slugs = List.of("a", "A", "á", "a ", "🙂", "🙃", longest + "x", longest + "y");
     List<Caller> users =
         Stream.of("u".repeat(279) + "1", "u".repeat(279) + "2", "Ada", "ada ")
-            .map(id -> new Caller("default", id, "", List.of(), false))
+            .map(id -> TestingCallers.user("default", id, ""))
             .toList();
 
     for (Caller user : users) {

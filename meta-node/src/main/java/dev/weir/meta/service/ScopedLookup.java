@@ -53,7 +53,7 @@ final class ScopedLookup {
   }
 
   ResolveResponse.Builder resolve(ResolveRequest request) {
-    ResolveResponse.Builder response = ResolveResponse.newBuilder().setScoped(true);
+    ResolveResponse.Builder response = ResolveResponse.newBuilder();
     request
         .getNamesList()
         .forEach(
@@ -120,7 +120,7 @@ final class ScopedLookup {
   /** Lists relations without pinning them. */
   ListRelationsResponse list(ListRelationsRequest request) {
     ListRelationsResponse.Builder response =
-        RelationLookup.list(state.view(), access, request, pending).toBuilder().setScoped(true);
+        RelationLookup.list(state.view(), access, request, pending).toBuilder();
     Set<List<String>> replaced = new HashSet<>();
     overlay.used().forEach(relation -> replaced.add(List.copyOf(relation.getBaseNameList())));
     List<Relation> relations = new ArrayList<>(response.getRelationsList());

@@ -3,12 +3,12 @@ package dev.weir.meta.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.meta.MetaNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Sends requests to a node's router as one principal, and parses the responses as JSON. */
@@ -22,7 +22,7 @@ public final class TestingCalls {
 
   public TestingCalls(MetaNode node, String tenant, String principal) {
     this.node = node;
-    this.caller = new Caller(tenant, principal, principal, List.of(), false);
+    this.caller = TestingCallers.user(tenant, principal, principal);
   }
 
   public RestResponse get(String path) {

@@ -21,7 +21,7 @@ import java.util.List;
 public interface ProcessComponents extends AutoCloseable {
 
   /** The caller identity for Weir's internal operations. */
-  Caller SERVICE = new Caller("default", "admin", "Weir", List.of(), true);
+  Caller SERVICE = Caller.service("default");
 
   MetaServiceBlockingStub meta();
 

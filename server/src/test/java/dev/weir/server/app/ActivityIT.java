@@ -22,6 +22,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.rows.RowBatch;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.MetadataDatabase;
@@ -191,7 +192,7 @@ class ActivityIT {
 
   @Test
   void shouldPreferThePriceOfTheWarehouse() throws InterruptedException {
-    Caller formula = new Caller("default", "=1+\"1\"", "", List.of(), true);
+    Caller formula = TestingCallers.admin("default", "=1+\"1\"", "");
     QueryStatus status =
         node.gateway().run(TestingQueryRunner.request("SELECT max(id) FROM t")).status();
     node.metadata()

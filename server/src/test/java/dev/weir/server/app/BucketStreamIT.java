@@ -13,6 +13,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.runner.StreamRunner;
@@ -191,7 +192,7 @@ class BucketStreamIT {
 
   @Test
   void shouldRestrictTheStatementsToAdministrators() throws InterruptedException {
-    Caller user = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller user = TestingCallers.user("default", "ada", "Ada");
     for (String sql :
         List.of(
             "SHOW STREAMS", "DROP STREAM a", TestingStreams.createSql("a", bucket("a", "", "")))) {

@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +46,7 @@ class DdlIT {
   }
 
   private static String runAs(String user, String sql) {
-    Caller caller = new Caller("default", user, user, List.of(user), false);
+    Caller caller = TestingCallers.user("default", user, user, user);
     return TestingQueryRunner.json(
         node.node()
             .engine()

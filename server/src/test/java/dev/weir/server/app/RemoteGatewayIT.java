@@ -20,6 +20,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.web.compute.GatewayLoad;
@@ -349,7 +350,7 @@ class RemoteGatewayIT {
   @Test
   void shouldHideQueriesFromOtherUsers() {
     QueryHandle query = remote.run(TestingQueryRunner.request("SELECT 1"));
-    Caller other = new Caller("default", "eve", "Eve", List.of(), false);
+    Caller other = TestingCallers.user("default", "eve", "Eve");
 
     assertThat(remote.find(query.id(), other)).isEmpty();
     assertThat(remote.find("nothing", TestingQueryRunner.ADMIN)).isEmpty();

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.stream.log.StreamLog.Receipt;
@@ -223,7 +224,7 @@ class StreamLogIT {
   }
 
   private static String runAsAda(String sql) {
-    Caller ada = new Caller("default", "ada", "Ada", List.of("writers"), false);
+    Caller ada = TestingCallers.user("default", "ada", "Ada", "writers");
     QueryRequest request = QueryRequest.of(ada, sql, Origin.of(Origin.Kind.CONSOLE));
     return TestingQueryRunner.json(local.node().engine().gateway().run(request));
   }

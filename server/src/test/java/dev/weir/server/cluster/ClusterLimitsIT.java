@@ -20,6 +20,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.command.ClusterDirectory;
@@ -153,7 +154,7 @@ class ClusterLimitsIT {
       assertThat(report.queries())
           .extracting(ClusterQuery::cluster)
           .containsExactly("small", "waking");
-      Caller other = new Caller("default", "ada", "Ada", List.of(), false);
+      Caller other = TestingCallers.user("default", "ada", "Ada");
       assertThat(gateway.inspect(other).getFirst().queries()).isEmpty();
       assertThat(Mode.CLUSTER.state("asleep").queued()).isZero();
       ListNodesRequest nodes = ListNodesRequest.newBuilder().setCluster("small").build();
@@ -278,7 +279,7 @@ class ClusterLimitsIT {
   }
 
   private static QueryRequest ofBob(String sql) {
-    Caller bob = new Caller(TestingQueryRunner.ADMIN.tenant(), "bob", "Bob", List.of(), false);
+    Caller bob = TestingCallers.user(TestingQueryRunner.ADMIN.tenant(), "bob", "Bob");
     return QueryRequest.of(bob, sql, Origin.of(Origin.Kind.CONSOLE))
         .withCluster("small")
         .withoutCache();

@@ -17,6 +17,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.result.BatchSink;
 import java.math.BigDecimal;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a gateway with three compute nodes returns the same results as a single process. */
 @Timeout(300)
 class ClusterResultsIT {
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of("clerk"), false);
+  private static final Caller BOB = TestingCallers.user("default", "bob", "Bob", "clerk");
 
   @TempDir static Path root;
   private static TestingCluster cluster;

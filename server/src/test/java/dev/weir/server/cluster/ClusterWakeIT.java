@@ -21,6 +21,7 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.scaling.v1.ClusterDemand;
 import dev.weir.contracts.scaling.v1.DemandServiceGrpc;
 import dev.weir.contracts.scaling.v1.WatchDemandRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.engine.protocol.scaling.DemandService;
@@ -279,7 +280,7 @@ class ClusterWakeIT {
     QueryRequest shown = on("warmed", "SELECT sum(n) FROM first_tab");
     QueryRequest hidden = on("warmed", "SELECT sum(n) FROM second_tab");
     cluster.run("CREATE USER stranger");
-    Caller stranger = new Caller("default", "stranger", "stranger", List.of(), false);
+    Caller stranger = TestingCallers.user("default", "stranger", "stranger");
     QueryRequest refused =
         QueryRequest.of(stranger, hidden.sql(), hidden.origin()).withCluster("warmed");
     try (ComputeNode node = cluster.computeOf("cached", "c")) {

@@ -15,6 +15,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.meta.rest.RestResponse;
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 class ClusterWriteResultsIT {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of("west"), false);
+  private static final Caller ADA = TestingCallers.user("default", "ada", "Ada", "west");
   private static final CollectorRegistry NODE_METRICS = new CollectorRegistry();
 
   @TempDir static Path root;
@@ -567,8 +568,7 @@ class ClusterWriteResultsIT {
         "GRANT INSERT, UPDATE ON alone.forms TO clerks");
     TestingSqlSession clerk =
         new TestingSqlSession(
-            new Caller("default", "cleo", "Cleo", List.of("clerks"), false),
-            List.of(cluster.sql()));
+            TestingCallers.user("default", "cleo", "Cleo", "clerks"), List.of(cluster.sql()));
     String insert = "INSERT INTO alone.forms DEFAULT VALUES";
     clerk.fails(insert, ErrorCode.TABLE_NOT_FOUND);
     admin.run("GRANT SELECT ON SEQUENCE alone.guarded TO clerks");

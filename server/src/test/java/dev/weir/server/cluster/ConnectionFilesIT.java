@@ -3,6 +3,7 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -268,7 +269,7 @@ class ConnectionFilesIT {
 
   private static void runAsAda(String sql) {
     weir.run(
-        TestingQueryRunner.request(new Caller("default", "ada", "Ada", List.of(), false), sql));
+        TestingQueryRunner.request(TestingCallers.user("default", "ada", "Ada"), sql));
   }
 
   private static void restrict(String role, String object) {

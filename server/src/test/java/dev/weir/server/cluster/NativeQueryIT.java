@@ -18,6 +18,7 @@ import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.TableUse;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.contracts.testing.TestingLogicalPostgres;
 import dev.weir.sql.SqlText;
 import io.prometheus.client.CollectorRegistry;
@@ -183,7 +184,7 @@ class NativeQueryIT {
   void shouldNeedThePrivilegeOfTheReaderAndInUnattendedWorkOfTheAuthor() {
     Caller author = user("cy", "ALL ON NAMESPACE default", "NATIVE QUERY ON CONNECTION crm");
     Caller reader = user("di", "SELECT ON *");
-    Caller guest = new Caller("default", "role/di", "Guest", List.of("di"), false).asUnattended();
+    Caller guest = TestingCallers.user("default", "role/di", "Guest", "di").asUnattended();
     rows(author, "CREATE VIEW summed AS FROM " + TOTAL);
     rows(author, "CREATE MACRO sum_of_items() AS TABLE FROM " + TOTAL);
     List<String> queries = List.of("FROM summed", "FROM sum_of_items()");

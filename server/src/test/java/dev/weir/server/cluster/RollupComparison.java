@@ -13,6 +13,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class RollupComparison implements AutoCloseable {
   final TestingQueryRunner without;
 
   /** The user whose privileges {@link #grant} defines. */
-  final Caller reader = new Caller("default", "reader", "Reader", List.of("readers"), false);
+  final Caller reader = TestingCallers.user("default", "reader", "Reader", "readers");
 
   private final TestingRestWarehouse warehouse;
   private final CollectorRegistry metrics = new CollectorRegistry();

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.server.cluster.RandomAggregate.Kind;
 import dev.weir.server.cluster.RollupComparison.Outcome;
 import java.io.IOException;
@@ -216,7 +217,7 @@ class RollupDifferentialIT {
     nodes.grant(Grant.newBuilder().setObject("default.owned").setRowFilter("name = current_user"));
     QueryRequest first = request(nodes.reader, "SELECT sum(n)::INT FROM owned").withoutCache();
     QueryRequest second =
-        first.withCaller(new Caller("default", "second", "Second", List.of("readers"), false));
+        first.withCaller(TestingCallers.user("default", "second", "Second", "readers"));
 
     assertServed(first, "[[1]]");
     assertServed(second, "[[20]]");
@@ -248,7 +249,7 @@ class RollupDifferentialIT {
   @Test
   void shouldNotReportTheRollupToAGuest() {
     nodes.grant(Grant.newBuilder().setObject("default.orders"));
-    Caller guest = new Caller("default", "role/readers", "Guest", List.of("readers"), false);
+    Caller guest = TestingCallers.user("default", "role/readers", "Guest", "readers");
     QueryRequest query = request(guest, "SELECT g, sum(q) FROM orders GROUP BY g");
 
     assertThat(nodes.compare(query, false)).isEqualTo(Outcome.ROLLUP);

@@ -117,7 +117,7 @@ class TemporaryTableIT {
     session.fails("ALTER TABLE pad RENAME TO default.pad", PERMISSION_DENIED);
     session.fails("CREATE NAMESPACE pg_temp", STATEMENT_NOT_SUPPORTED);
     warehouse
-        .open(TestingQueryRunner.ADMIN.withSession(session.caller().session()))
+        .open(TestingQueryRunner.ADMIN.withSession(session.caller().scope().session()))
         .fails("FROM pad", TABLE_NOT_FOUND);
 
     session.run("DISCARD TEMP").fails("FROM pad", TABLE_NOT_FOUND);

@@ -2,6 +2,7 @@ package dev.weir.server.cluster;
 
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
@@ -29,7 +30,7 @@ import org.apache.arrow.memory.RootAllocator;
 /** A single node with a Flight SQL server. Every token but {@code admin} is an ordinary user's. */
 final class TestingFlightServer implements AutoCloseable {
   static final CallOption AS_ADMIN = headers("admin");
-  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller CLERK = TestingCallers.user("default", "bob", "Bob");
 
   private final BufferAllocator allocator;
   private final TestingCluster cluster;

@@ -6,6 +6,7 @@ import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -26,7 +27,7 @@ import java.util.StringJoiner;
 
 /** The PostgreSQL protocol of a gateway, with a real meta node and a compute node. */
 final class TestingPostgresGateway {
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of("clerk"), false);
+  private static final Caller BOB = TestingCallers.user("default", "bob", "Bob", "clerk");
 
   private final TestingCluster cluster;
   private final ComputeNode compute;

@@ -24,7 +24,8 @@ final class TestingSqlSession {
 
   TestingSqlSession(Caller user, List<? extends QueryGateway> gateways) {
     this.gateways = gateways;
-    this.caller = user.session() == null ? user.withSession(UUID.randomUUID().toString()) : user;
+    this.caller =
+        user.scope().session() == null ? user.withSession(UUID.randomUUID().toString()) : user;
   }
 
   Caller caller() {

@@ -342,8 +342,8 @@ class TransactionIT {
     TestingSqlSession stranger =
         warehouse.open(
             mallory
-                .withSession(session.caller().session())
-                .withTransaction(session.caller().transaction()));
+                .withSession(session.caller().scope().session())
+                .withTransaction(session.caller().scope().transaction()));
 
     stranger.fails("SELECT 1", TRANSACTION_NOT_FOUND);
     stranger.run("ROLLBACK");

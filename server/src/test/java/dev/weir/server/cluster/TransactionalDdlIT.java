@@ -458,7 +458,7 @@ class TransactionalDdlIT {
   void shouldRecordLineageOnlyOnCommitAndAuditTheOutcome() {
     create("origin");
     TestingSqlSession undone = begin("CREATE TABLE ghost AS FROM origin");
-    String id = undone.caller().transaction();
+    String id = undone.caller().scope().transaction();
     TestingSqlSession kept = begin("CREATE TABLE derived AS FROM origin");
     assertThat(written()).extracting(Derivation::target).doesNotContain("default.derived");
 

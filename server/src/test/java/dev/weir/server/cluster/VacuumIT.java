@@ -11,6 +11,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Job;
@@ -296,7 +297,7 @@ class VacuumIT {
 
   @Test
   void shouldRequireAnAdministrator() {
-    Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller ada = TestingCallers.user("default", "ada", "Ada");
     QueryRequest request = QueryRequest.of(ada, "VACUUM WAREHOUSE", Origin.of(Origin.Kind.REST));
 
     assertThatThrownBy(() -> gateway.sql().run(request))

@@ -5,15 +5,15 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** A running warehouse that executes a test's SQL, regardless of how its nodes are assembled. */
 public interface TestingQueryRunner {
-  Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  Caller ADMIN = TestingCallers.admin("default", "admin", "Admin");
 
   /** Returns the gateway that receives the statements. */
   QueryGateway sql();

@@ -7,7 +7,6 @@ import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Teams;
@@ -195,9 +194,7 @@ public final class QueryProblems {
 
   /** All callers share the cached definitions, so a team's view of them must not be stored. */
   private static Caller administrator(Caller caller) {
-    return caller.admin()
-        ? caller
-        : new Caller(caller.tenant(), Ids.BUILT_IN_ADMIN, "", List.of(), true);
+    return caller.admin() ? caller : Caller.service(caller.tenant());
   }
 
   private List<Problem> check(Caller caller, DynamicTableDefinition table) {

@@ -1,14 +1,12 @@
 package dev.weir.web.remote;
 
 import com.google.protobuf.ByteString;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.UserAttributes;
-import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
 import dev.weir.contracts.query.v1.Source;
 import dev.weir.contracts.query.v1.StatementRequest;
@@ -26,7 +24,7 @@ final class QueryRequestEncoder {
   static StatementRequest encode(QueryRequest request) {
     StatementRequest.Builder builder =
         StatementRequest.newBuilder()
-            .setCaller(caller(request.caller()))
+            .setCaller(CallerMessages.encode(request.caller()))
             .setSql(request.sql())
             .setOrigin(source(request.origin()))
             .setTimeoutMillis(request.timeoutMillis())
@@ -53,32 +51,6 @@ final class QueryRequestEncoder {
       builder.setWeekStart(starts.week().getValue()).setFiscalYearStart(starts.year().getValue());
     }
     return builder.build();
-  }
-
-  static CallerName caller(Caller caller) {
-    CallerName.Builder name =
-        CallerName.newBuilder()
-            .setTenant(caller.tenant())
-            .setPrincipal(caller.principal())
-            .setDisplayName(caller.displayName())
-            .addAllRoles(caller.roles())
-            .setAdmin(caller.admin())
-            .setId(caller.id())
-            .putAllRoleRevisions(caller.roleRevisions())
-            .addAllLimitedBy(caller.limitedBy())
-            .putAllAttributes(UserAttributes.encode(caller.attributes()))
-            .setUnattended(caller.unattended())
-            .setHistoryDenied(caller.historyDenied());
-    if (caller.session() != null) {
-      name.setSession(caller.session());
-    }
-    if (caller.transaction() != null) {
-      name.setTransaction(caller.transaction());
-    }
-    if (caller.viewer() != null) {
-      name.setViewer(caller.viewer());
-    }
-    return name.build();
   }
 
   private static Source source(Origin origin) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryGateway;
@@ -191,7 +192,7 @@ public final class RemoteGateway implements QueryGateway {
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     QueryName name =
-        QueryName.newBuilder().setCaller(QueryRequestEncoder.caller(caller)).setId(queryId).build();
+        QueryName.newBuilder().setCaller(CallerMessages.encode(caller)).setId(queryId).build();
     for (QueryDoorBlockingV2Stub gateway : pods.inOrder(caller)) {
       Optional<QueryDocument> known = read(gateway, name);
       if (known.isPresent()) {
@@ -234,7 +235,7 @@ public final class RemoteGateway implements QueryGateway {
   public List<QueryStatus> history(Caller caller, int limit) {
     HistoryRequest request =
         HistoryRequest.newBuilder()
-            .setCaller(QueryRequestEncoder.caller(caller))
+            .setCaller(CallerMessages.encode(caller))
             .setLimit(limit)
             .build();
     List<QueryStatus> all = new ArrayList<>();
@@ -273,7 +274,7 @@ public final class RemoteGateway implements QueryGateway {
       return GatewayResponses.reports(
           gateway
               .withDeadlineAfter(INSPECT_SECONDS, TimeUnit.SECONDS)
-              .inspect(QueryRequestEncoder.caller(caller))
+              .inspect(CallerMessages.encode(caller))
               .getJson());
     } catch (StatusException e) {
       return List.of(

@@ -4,9 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.contracts.query.v1.CallerName;
+import dev.weir.contracts.query.v1.CallerMessage;
 import dev.weir.contracts.query.v1.Chunk;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -34,7 +35,7 @@ final class RemoteQuery implements QueryHandle {
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final QueryDoorBlockingV2Stub gateway;
-  private final CallerName caller;
+  private final CallerMessage caller;
   private final String id;
 
   /** All rows as JSON, if the gateway sent them with the status. */
@@ -56,7 +57,7 @@ final class RemoteQuery implements QueryHandle {
     QueryStatus first = GatewayResponses.status(document.getJson());
     this.jsonRows = document.hasJsonRows() ? document.getJsonRows() : null;
     this.gateway = gateway;
-    this.caller = QueryRequestEncoder.caller(caller);
+    this.caller = CallerMessages.encode(caller);
     this.id = first.id();
     this.last = CachedStatus.now(first);
   }

@@ -3,6 +3,7 @@ package dev.weir.web.remote;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.v1.ChannelRequest;
 import dev.weir.contracts.query.v1.LoadPart;
@@ -61,7 +62,7 @@ public final class RemoteRowStreams implements RowStreams {
   public ChannelStatus findChannel(Caller caller, String table, String channel) {
     ChannelRequest request =
         ChannelRequest.newBuilder()
-            .setCaller(QueryRequestEncoder.caller(caller))
+            .setCaller(CallerMessages.encode(caller))
             .setTable(table)
             .setChannel(channel)
             .build();

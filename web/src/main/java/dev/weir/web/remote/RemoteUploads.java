@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
@@ -115,7 +116,7 @@ public final class RemoteUploads implements FileUploads {
   static LoadHead head(FileUpload upload) {
     LoadHead.Builder head =
         LoadHead.newBuilder()
-            .setCaller(QueryRequestEncoder.caller(upload.caller()))
+            .setCaller(CallerMessages.encode(upload.caller()))
             .setTable(upload.table())
             .setFileName(upload.fileName())
             .setBytes(upload.bytes());

@@ -3,6 +3,7 @@ package dev.weir.web.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class LiveClientTest {
-  private static final Caller ADA = new Caller("one", "ada", "Ada", List.of(), false);
+  private static final Caller ADA = TestingCallers.user("one", "ada", "Ada");
 
   private final CountDownLatch begun = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);

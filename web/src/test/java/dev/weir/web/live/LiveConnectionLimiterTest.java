@@ -7,7 +7,7 @@ import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import java.util.List;
+import dev.weir.contracts.testing.TestingCallers;
 import org.junit.jupiter.api.Test;
 
 class LiveConnectionLimiterTest {
@@ -62,6 +62,6 @@ class LiveConnectionLimiterTest {
   }
 
   private static Caller caller(String tenant, String name) {
-    return new Caller(tenant, name, name, List.of(), false);
+    return TestingCallers.user(tenant, name, name);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class CallLimiterTest {
     if (users.isEmpty()) {
       return 0;
     }
-    Caller caller = new Caller("default", users.getFirst(), "", List.of(), false);
+    Caller caller = TestingCallers.user("default", users.getFirst(), "");
     return limiter.run(caller, () -> 1 + nest(users.subList(1, users.size())));
   }
 }

@@ -10,6 +10,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.crds.DraftMark;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
@@ -25,7 +26,6 @@ import dev.weir.web.testing.TestingWebWarehouse;
 import dev.weir.web.trash.TrashService;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -85,18 +85,7 @@ class FolderSharingIT {
     assertThat(folders.read(bob, "Ops/Daily").lists()).hasSize(2);
     share("Ops");
     assertVisible(bob, true);
-    assertVisible(
-        new Caller(
-            bob.tenant(),
-            "bob",
-            "",
-            bob.roles(),
-            false,
-            bob.id(),
-            Map.of(Ids.of("readers", 2), 0L),
-            List.of(),
-            ""),
-        false);
+    assertVisible(TestingCallers.user(bob.tenant(), bob.id(), "", Ids.of("readers", 2)), false);
     folders.delete(ada, "Ops/Daily");
     assertVisible(bob, false);
     folders.delete(ada, "Ops");

@@ -108,19 +108,19 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> observer) {
     ListPrincipalsResponse.Builder response = ListPrincipalsResponse.newBuilder();
     if (request.getName().startsWith(Caller.ROLE_PREFIX)) {
-      response.addPrincipals(
-          Principal.newBuilder()
-              .setTenant("default")
-              .setName(request.getName())
-              .addRoles(request.getName().substring(Caller.ROLE_PREFIX.length())));
+      String role = request.getName().substring(Caller.ROLE_PREFIX.length());
+      response.addPrincipals(principal(request.getName()).addRoles(role).putRoleRevisions(role, 0));
     }
     observer.onNext(
         response
-            .addPrincipals(
-                Principal.newBuilder().setTenant("default").setName("ada").setAdmin(true))
-            .addPrincipals(Principal.newBuilder().setTenant("default").setName("eve"))
+            .addPrincipals(principal("ada").setAdmin(true))
+            .addPrincipals(principal("eve"))
             .build());
     observer.onCompleted();
+  }
+
+  private static Principal.Builder principal(String name) {
+    return Principal.newBuilder().setTenant("default").setName(name).setId(name);
   }
 
   @Override
@@ -132,7 +132,7 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
                   ErrorCode.BAD_REQUEST, "There is no principal 'nobody'.", "Create it first.")));
       return;
     }
-    roles.put(role.getName(), role);
+    roles.put(role.getName(), role.toBuilder().setId(role.getName()).build());
     observer.onNext(role);
     observer.onCompleted();
   }

@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.QueueLimits;
@@ -89,9 +90,9 @@ public final class TestingWebWarehouse implements AutoCloseable {
         "flights",
         table,
         Policy.newBuilder().addRowFilters("origin = 'ORD'").putColumnMasks("delay", "NULL"));
-    callers.put(ADA, new Caller("default", "ada", "Ada", List.of("admins"), true));
-    callers.put(BOB, new Caller("default", "bob", "Bob", List.of("readers"), false));
-    callers.put(EVE, new Caller("default", "eve", "Eve", List.of(), false));
+    callers.put(ADA, TestingCallers.admin("default", "ada", "Ada", "admins"));
+    callers.put(BOB, TestingCallers.user("default", "bob", "Bob", "readers"));
+    callers.put(EVE, TestingCallers.user("default", "eve", "Eve"));
   }
 
   /**
@@ -156,7 +157,7 @@ public final class TestingWebWarehouse implements AutoCloseable {
 
   /** Adds a token for another principal without privileges. */
   public void addToken(String token, String principal) {
-    callers.put(token, new Caller("default", principal, principal, List.of(), false));
+    callers.put(token, TestingCallers.user("default", principal, principal));
   }
 
   public void revoke(String token) {

@@ -7,7 +7,6 @@ import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.activity.BillReader;
 import dev.weir.database.content.ContentReferences;
@@ -110,7 +109,7 @@ final class RunAnnouncer {
   private @Nullable String authorize(SchedulePlan plan, @Nullable String cluster) {
     StoredContent scheduled = contents.find(plan.key()).orElseThrow();
     Caller authors =
-        new Caller(plan.key().tenant(), Ids.BUILT_IN_ADMIN, "Weir", List.of(), true)
+        Caller.service(plan.key().tenant())
             .withLimits(scheduled.summary().authorship().userIds())
             .withLimits(findSource(scheduled).orElse(scheduled).summary().authorship().userIds());
     String selected = cluster == null ? access.findSubstitute(authors).orElse(null) : cluster;

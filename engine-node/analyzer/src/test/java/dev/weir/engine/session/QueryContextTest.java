@@ -2,6 +2,7 @@ package dev.weir.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -25,7 +26,7 @@ class QueryContextTest {
   })
   void shouldBeBackgroundWorkUnlessAUserWaits(
       Origin.Kind kind, String part, boolean unattended, boolean background) {
-    Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller ada = TestingCallers.user("default", "ada", "Ada");
     QueryRequest request =
         QueryRequest.of(
             unattended ? ada.asUnattended() : ada, "SELECT 1", new Origin(kind, null, part));

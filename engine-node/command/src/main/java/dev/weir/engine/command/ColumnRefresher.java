@@ -81,7 +81,7 @@ final class ColumnRefresher {
     }
     // The caller may lack write access to the catalog, so write as admin. This is safe because none
     // of the written data comes from the caller.
-    Caller service = new Caller(context.caller().tenant(), "admin", "Weir", List.of(), true);
+    Caller service = Caller.service(context.caller().tenant());
     stale.forEach(
         (name, columns) -> {
           try {

@@ -35,7 +35,7 @@ public final class ScopeAudit {
     }
     usage.auditAs(
         caller.inTransaction()
-            ? object + " (pending in transaction " + caller.transaction() + ")"
+            ? object + " (pending in transaction " + caller.scope().transaction() + ")"
             : object);
   }
 

@@ -39,7 +39,7 @@ public final class ScopedCatalogs implements CatalogProvider {
     if (caller.inTransaction()) {
       return scoped(caller);
     }
-    return caller.session() == null
+    return caller.scope().session() == null
         ? committed.tables(caller)
         : new SessionCatalog(committed.tables(caller), scoped(caller));
   }

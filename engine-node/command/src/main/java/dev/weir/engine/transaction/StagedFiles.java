@@ -51,7 +51,9 @@ final class StagedFiles {
     String location =
         next.location().replaceAll("/+$", "")
             + "/metadata/"
-            + (caller.inTransaction() ? Scopes.STAGING_FOLDER + caller.transaction() + "/" : "")
+            + (caller.inTransaction()
+                ? Scopes.STAGING_FOLDER + caller.scope().transaction() + "/"
+                : "")
             + MetadataFileName.generate(
                 next, previous == null ? 0 : MetadataFileName.versionOf(previous) + 1);
     TableMetadataParser.overwrite(next, io.newOutputFile(location));

@@ -173,7 +173,7 @@ public final class TransactionStatements {
 
   private static void audit(boolean audited, Caller caller, Progress progress) {
     if (audited) {
-      progress.usage().auditAs("Transaction " + caller.transaction());
+      progress.usage().auditAs("Transaction " + caller.scope().transaction());
     }
   }
 

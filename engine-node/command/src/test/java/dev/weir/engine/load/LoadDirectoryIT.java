@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;
 import dev.weir.storage.PutCondition;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests loads of directories, globs and bucket prefixes. */
 class LoadDirectoryIT {
-  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller CLERK = TestingCallers.user("default", "bob", "Bob");
 
   @TempDir Path folder;
   private TestingStatements db;

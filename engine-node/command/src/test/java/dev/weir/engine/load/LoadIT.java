@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.write.TestingStatements;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoadIT {
-  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller CLERK = TestingCallers.user("default", "bob", "Bob");
 
   @TempDir Path folder;
   private TestingStatements db;

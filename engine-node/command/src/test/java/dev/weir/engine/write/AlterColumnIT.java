@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.file.StoredFiles;
 import dev.weir.storage.iceberg.RowExpiration;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests changing the type and nullability of a column, and RESTORE TABLE. */
 class AlterColumnIT {
-  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller CLERK = TestingCallers.user("default", "bob", "Bob");
 
   @TempDir Path folder;
   private TestingStatements db;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests changing the options and comments of an existing table. */
 class AlterTableIT {
-  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller CLERK = TestingCallers.user("default", "bob", "Bob");
 
   @TempDir Path folder;
   private TestingStatements db;

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ class PolicyWritesIT {
   private TestingStatements db;
 
   private static Caller caller(String name) {
-    return new Caller("default", name, name, List.of(), false);
+    return TestingCallers.user("default", name, name);
   }
 
   @BeforeEach

@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.WarehouseCommand;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs statements in the engine's sessions against a real object store. */
 public final class TestingStatements implements AutoCloseable {
-  public static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  public static final Caller ADMIN = TestingCallers.admin("default", "admin", "Admin");
 
   private final TestingEngine engine;
   private final boolean ownsEngine;

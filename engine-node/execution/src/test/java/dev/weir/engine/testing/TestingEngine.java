@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -42,7 +43,7 @@ import java.util.UUID;
 
 /** DuckDB sessions over a {@link TestingIcebergWarehouse}, without a gateway. */
 public final class TestingEngine implements AutoCloseable {
-  public static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
+  public static final Caller ADA = TestingCallers.user("default", "ada", "Ada");
 
   private final TestingIcebergWarehouse warehouse;
   private final DuckEngine duck;

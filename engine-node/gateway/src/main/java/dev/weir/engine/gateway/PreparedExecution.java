@@ -96,7 +96,7 @@ record PreparedExecution(
 
   private static @Nullable PreparedSyntax parse(QueryRequest request) {
     PreparedSyntax statement = PreparedParser.parse(request.sql());
-    if (statement != null && request.caller().session() == null) {
+    if (statement != null && request.caller().scope().session() == null) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "a prepared statement needs a session, and this request has none",

@@ -12,11 +12,11 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Types;
@@ -120,7 +120,7 @@ class FaultsIT {
       assertThatThrownBy(() -> node.gateway().submit(TestingEngine.request("SELECT 2")))
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.QUEUE_FULL));
-      Caller bob = new Caller(TestingEngine.ADA.tenant(), "bob", "Bob", List.of(), false);
+      Caller bob = TestingCallers.user(TestingEngine.ADA.tenant(), "bob", "Bob");
       QueryRequest ofBob = QueryRequest.of(bob, "SELECT 3", Origin.of(Origin.Kind.CONSOLE));
       assertThat(node.gateway().submit(ofBob).await().error()).isNull();
       node.commands().release();

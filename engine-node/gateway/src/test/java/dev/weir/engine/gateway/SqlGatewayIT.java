@@ -20,6 +20,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.testing.TestingNode;
 import java.math.BigDecimal;
@@ -216,7 +217,7 @@ class SqlGatewayIT {
         request("SELECT id FROM t")
             .withFilters(List.of(new TableFilter("t", "id", TableFilter.Operator.GE, List.of(2L))));
     assertThat(json(node.run(filtered))).isEqualTo("[[2],[3]]");
-    Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
+    Caller bob = TestingCallers.user("default", "bob", "Bob");
     node.warehouse()
         .meta()
         .grant(
@@ -498,8 +499,8 @@ class SqlGatewayIT {
   @Test
   void shouldHideQueriesOfOtherUsers() {
     QueryHandle handle = node.run("SELECT 7");
-    Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
-    Caller admin = new Caller("default", "root", "Root", List.of(), true);
+    Caller bob = TestingCallers.user("default", "bob", "Bob");
+    Caller admin = TestingCallers.admin("default", "root", "Root");
     assertThat(node.gateway().find(handle.id(), bob)).isEmpty();
     assertThat(node.gateway().find(handle.id(), admin)).isPresent();
     assertThat(node.gateway().find(handle.id(), ADA)).isPresent();

@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
@@ -79,7 +80,7 @@ class TrackedQueryTest {
   }
 
   private static TrackedQuery query(ScheduledExecutorService timer) {
-    Caller ann = new Caller("", "ann", "Ann", List.of(), false);
+    Caller ann = TestingCallers.user("", "ann", "Ann");
     QueryRequest request =
         QueryRequest.of(ann, "SELECT 1", new Origin(Origin.Kind.REST, null, null));
     Instant now = Instant.now();

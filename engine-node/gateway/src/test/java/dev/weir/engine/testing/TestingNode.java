@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
@@ -170,7 +171,7 @@ public final class TestingNode implements AutoCloseable {
 
   /** Runs a statement as an administrator. */
   public QueryHandle administer(String sql) {
-    Caller admin = new Caller("default", "admin", "Admin", List.of(), true);
+    Caller admin = TestingCallers.admin("default", "admin", "Admin");
     return run(QueryRequest.of(admin, sql, TestingEngine.request(sql).origin()));
   }
 

@@ -9,6 +9,7 @@ import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.RelationName;
@@ -28,7 +29,7 @@ class TrinoRolesTest {
   private static final RelationName CITY = new RelationName("default", "city");
 
   private static TrinoRoles roles(TrinoStatement statement, FilterReach reach) {
-    Caller caller = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller caller = TestingCallers.user("default", "ada", "Ada");
     QueryRequest request =
         QueryRequest.of(caller, statement.parsed().sql(), Origin.of(Origin.Kind.DASHBOARD))
             .withFilters(

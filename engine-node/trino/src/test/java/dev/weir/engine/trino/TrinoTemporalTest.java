@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -39,7 +40,7 @@ class TrinoTemporalTest {
     "timestamptz, TIMESTAMP '+10000-01-01 00:00:00.000000 UTC'"
   })
   void shouldFilterByAFiveDigitYear(String type, String literal) {
-    Caller caller = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller caller = TestingCallers.user("default", "ada", "Ada");
     QueryRequest request = QueryRequest.of(caller, "TABLE ticks", Origin.of(Origin.Kind.DASHBOARD));
     TrinoFilters filters =
         new TrinoFilters(new QueryContext("q", request, Instant.EPOCH, Instant.EPOCH));

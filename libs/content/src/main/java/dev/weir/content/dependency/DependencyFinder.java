@@ -7,7 +7,6 @@ import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Removal;
 import dev.weir.database.content.ContentRepository;
@@ -117,7 +116,7 @@ public final class DependencyFinder {
 
   /** Returns the built-in administrator, who can analyze the queries of every user. */
   private static Caller service(String tenant) {
-    return new Caller(tenant, Ids.BUILT_IN_ADMIN, "Weir", List.of(), true);
+    return Caller.service(tenant);
   }
 
   private final class Search {

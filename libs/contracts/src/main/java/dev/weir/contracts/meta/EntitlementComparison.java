@@ -5,7 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
@@ -114,7 +113,7 @@ final class EntitlementComparison {
   }
 
   private static QueryRequest request(String tenant, String sql) {
-    Caller service = new Caller(tenant, Ids.BUILT_IN_ADMIN, "Weir", List.of(), true);
+    Caller service = Caller.service(tenant);
     return QueryRequest.of(service, sql, Origin.WEB).withTimeoutMillis(TIMEOUT.toMillis());
   }
 

@@ -33,7 +33,7 @@ public final class Scopes {
 
   /** Returns whether the caller has a session or a transaction. */
   public static boolean has(Caller caller) {
-    return caller.session() != null || caller.inTransaction();
+    return caller.scope().session() != null || caller.inTransaction();
   }
 
   /**
@@ -42,14 +42,14 @@ public final class Scopes {
    * @throws WeirException TRANSACTION_NOT_FOUND for an empty ID, which would mean no transaction
    */
   public static Scope of(Caller caller) {
-    if ("".equals(caller.transaction())) {
+    if ("".equals(caller.scope().transaction())) {
       throw transactionNotFound();
     }
     return Scope.newBuilder()
         .setTenant(caller.tenant())
         .setPrincipal(caller.principal())
-        .setSession(Objects.requireNonNullElse(caller.session(), ""))
-        .setTransaction(Objects.requireNonNullElse(caller.transaction(), ""))
+        .setSession(Objects.requireNonNullElse(caller.scope().session(), ""))
+        .setTransaction(Objects.requireNonNullElse(caller.scope().transaction(), ""))
         .build();
   }
 
@@ -74,20 +74,6 @@ public final class Scopes {
             .setPrincipal(caller.principal())
             .addAllLimitedBy(caller.limitedBy());
     return has(caller) ? request.setScope(of(caller)) : request;
-  }
-
-  /**
-   * Throws UNAVAILABLE if a meta node of an earlier release ignored the caller's transaction.
-   *
-   * @param scoped the response's field of that name
-   */
-  public static void requireApplied(Caller caller, boolean scoped) {
-    if (caller.inTransaction() && !scoped) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          "a meta node of an earlier release does not support transactions",
-          "Try again when the upgrade of the meta nodes has finished.");
-    }
   }
 
   /** Returns the error for a transaction that is not open. */

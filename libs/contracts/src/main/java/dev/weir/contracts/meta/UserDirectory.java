@@ -116,7 +116,7 @@ public final class UserDirectory {
 
   private Optional<Principal> findPrincipal(String tenant, String userId) {
     return principals(tenant, Ids.name(userId)).getPrincipalsList().stream()
-        .filter(user -> Caller.of(user).id().equals(userId))
+        .filter(user -> user.getId().equals(userId))
         .findFirst();
   }
 
@@ -153,12 +153,7 @@ public final class UserDirectory {
   public UnaryOperator<String> loadRoleIds(String tenant) {
     ListRolesResponse response = roles(tenant);
     Map<String, String> ids = new HashMap<>(response.getNextIdsMap());
-    // An older version of the meta service returns no role IDs, so fall back to the role's name.
-    response
-        .getRolesList()
-        .forEach(
-            role ->
-                ids.put(role.getName(), role.getId().isEmpty() ? role.getName() : role.getId()));
+    response.getRolesList().forEach(role -> ids.put(role.getName(), role.getId()));
     return name -> ids.getOrDefault(name, Ids.of(name, 1));
   }
 

@@ -6,9 +6,9 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.Teams;
+import dev.weir.contracts.testing.TestingCallers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ class PayingTeamTest {
   private static String payer(String id, String dashboard, String... roles) {
     return PayingTeam.of(
         new MeteredWork(
-            new Caller("default", id, id, List.of(roles), false),
+            TestingCallers.user("default", id, id, roles),
             new Origin(Origin.Kind.DASHBOARD, dashboard, null),
             "main",
             Workload.QUERY,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.testing.TestingCallers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GuestColumnsTest {
   private static final Caller GUEST =
-      new Caller("default", Caller.ROLE_PREFIX + "payers", "Guest", List.of("payers"), false);
+      TestingCallers.user("default", Caller.ROLE_PREFIX + "payers", "Guest", "payers");
 
   private final ObjectNode chart = JsonNodeFactory.instance.objectNode();
 

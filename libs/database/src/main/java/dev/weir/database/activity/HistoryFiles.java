@@ -75,8 +75,7 @@ final class HistoryFiles {
     if (line == null || line.tenant() == null || line.status() == null) {
       return Optional.empty();
     }
-    String principal = line.status().principal();
-    Caller caller = new Caller(line.tenant(), principal, principal, List.of(), false);
+    Caller caller = Caller.withoutRoles(line.tenant(), line.status().principal());
     return Optional.of(new FinishedQuery(caller, cluster, line.status(), null));
   }
 }

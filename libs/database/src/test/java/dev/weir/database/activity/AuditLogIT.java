@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.audit.AuditEntry;
 import dev.weir.database.audit.AuditRepository;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditLogIT {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final Caller ADA = TestingCallers.user("default", "ada", "Ada");
+  private static final Caller BOB = TestingCallers.user("default", "bob", "Bob");
 
   @TempDir Path folder;
   private MetadataDatabase database;

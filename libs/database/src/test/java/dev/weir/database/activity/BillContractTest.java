@@ -14,8 +14,8 @@ import dev.weir.contracts.bill.PodTimeReading;
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.BudgetRepository.StoredBudget;
 import dev.weir.database.activity.PriceRepository.StoredPrice;
@@ -52,7 +52,7 @@ abstract class BillContractTest {
 
   private MeteredWork work(String user, long endSecond, long seconds) {
     return new MeteredWork(
-        new Caller(billed, user, user, List.of(user, "all"), false),
+        TestingCallers.user(billed, user, user, user, "all"),
         Origin.of(Origin.Kind.CLI),
         "main",
         Workload.QUERY,

@@ -20,6 +20,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.RollupUse;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.audit.AuditRepository;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -54,9 +55,9 @@ abstract class QueryHistoryContractTest extends BillContractTest {
   private static final long MIDNIGHT = TimeUnit.DAYS.toMillis(TODAY.toEpochDay());
 
   private final String tenant = UUID.randomUUID().toString();
-  private final Caller ada = new Caller(tenant, "ada", "Ada", List.of(), false);
-  private final Caller bob = new Caller(tenant, "bob", "Bob", List.of(), false);
-  private final Caller admin = new Caller(tenant, "root", "Root", List.of(), true);
+  private final Caller ada = TestingCallers.user(tenant, "ada", "Ada");
+  private final Caller bob = TestingCallers.user(tenant, "bob", "Bob");
+  private final Caller admin = TestingCallers.admin(tenant, "root", "Root");
   private final AtomicBoolean available = new AtomicBoolean(true);
   private final AuditLog audit = new AuditLog(this::reach, InstantSource.system());
   private final QueryHistory history = new QueryHistory(this::reach, audit);
@@ -82,7 +83,7 @@ abstract class QueryHistoryContractTest extends BillContractTest {
     assertThat(history.list(ada, 10)).containsExactly(query("q1", ada).status());
     assertThat(history.list(admin, 10)).extracting(QueryStatus::id).containsExactly("q2", "q1");
     assertThat(history.list(admin, 1)).extracting(QueryStatus::id).containsExactly("q2");
-    assertThat(history.list(new Caller("other", "ada", "Ada", List.of(), true), 10)).isEmpty();
+    assertThat(history.list(TestingCallers.admin("other", "ada", "Ada"), 10)).isEmpty();
     assertThat(history.find("q1", ada)).isPresent();
     assertThat(history.find("q1", admin)).isPresent();
     assertThat(history.find("q1", bob)).isEmpty();
@@ -167,13 +168,11 @@ abstract class QueryHistoryContractTest extends BillContractTest {
 
   @Test
   void shouldBreakDownUsageIntoGroupsThatAddUpToTheTotal() {
-    Caller laterAda =
-        new Caller(
-            tenant, "ada", "Ada", List.of(), false, Ids.of("ada", 2), Map.of(), List.of(), "");
+    Caller laterAda = TestingCallers.user(tenant, Ids.of("ada", 2), "Ada");
     Origin sales = new Origin(Origin.Kind.DASHBOARD, "default/sales", "chart");
     history.record(query("q1", ada, sales, "default", MIDNIGHT - 1, null));
     history.record(query("q2", laterAda, sales, "default", MIDNIGHT, null));
-    history.record(query("q3", new Caller(tenant, "adam", "Adam", List.of(), false)));
+    history.record(query("q3", TestingCallers.user(tenant, "adam", "Adam")));
     // An earlier release records no name.
     history.record(query("q4", bob, Origin.Kind.DASHBOARD, "default", MIDNIGHT, null));
     history.flush();
@@ -294,7 +293,7 @@ abstract class QueryHistoryContractTest extends BillContractTest {
     assertThat(history.find("q120", admin)).contains(hit(120, bob).status());
     assertThat(history.find("q120", ada)).isEmpty();
     assertThat(history.find("q1205", admin)).isEmpty();
-    assertThat(history.list(new Caller("other", "bob", "Bob", List.of(), true), 10)).isEmpty();
+    assertThat(history.list(TestingCallers.admin("other", "bob", "Bob"), 10)).isEmpty();
   }
 
   /** A batch whose outcome is unknown may have grown or been split before it is written again. */

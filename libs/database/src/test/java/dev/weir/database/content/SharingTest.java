@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.content.Sharing.Audience;
 import dev.weir.database.content.Sharing.Grant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SharingTest {
@@ -67,15 +67,6 @@ class SharingTest {
   }
 
   private static Caller user(String id, String roleId) {
-    return new Caller(
-        "default",
-        Ids.name(id),
-        "",
-        List.of(Ids.name(roleId)),
-        false,
-        id,
-        Map.of(roleId, 0L),
-        List.of(),
-        "");
+    return TestingCallers.user("default", id, "", roleId);
   }
 }

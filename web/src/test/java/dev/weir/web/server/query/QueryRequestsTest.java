@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
-import java.util.List;
+import dev.weir.contracts.testing.TestingCallers;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,7 @@ class QueryRequestsTest {
 
   private static QueryRequest convert(Map<String, Object> body) {
     return QueryRequests.of(
-        new Caller("default", "ada", "Ada", List.of(), false),
+        TestingCallers.user("default", "ada", "Ada"),
         new ObjectMapper().convertValue(body, SubmitQuery.class));
   }
 }

@@ -8,18 +8,18 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestBodiesTest {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
+  private static final Caller ADA = TestingCallers.user("default", "ada", "Ada");
 
   @Test
   void shouldRunTheStatementInTheGivenSessionAndTransaction() throws Exception {

@@ -34,9 +34,7 @@ public final class MetaClient implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveRequest.Builder request = Scopes.resolve(caller);
     names.forEach(name -> request.addNames(name.toProto()));
-    ResolveResponse response = call(caller, () -> stub.resolve(request.build()));
-    Scopes.requireApplied(caller, response.getScoped());
-    return response;
+    return call(caller, () -> stub.resolve(request.build()));
   }
 
   @Override
@@ -65,9 +63,7 @@ public final class MetaClient implements RelationSource {
   }
 
   private ListRelationsResponse list(Caller caller, ListRelationsRequest request) {
-    ListRelationsResponse response = call(caller, () -> stub.listRelations(request));
-    Scopes.requireApplied(caller, response.getScoped());
-    return response;
+    return call(caller, () -> stub.listRelations(request));
   }
 
   private static <T> T call(Caller caller, Supplier<T> request) {

@@ -10,16 +10,16 @@ import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MetaClientIT {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
+  private static final Caller ADA = TestingCallers.user("default", "ada", "Ada");
 
   private static WeirException listFrom(MetaServiceGrpc.MetaServiceImplBase service)
       throws Exception {

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;
 import dev.weir.storage.iceberg.StreamStateFiles;
@@ -58,7 +59,7 @@ class RejectedRowsIT {
     WeirExceptionAssert.by(() -> show("LIMIT 1001")).has(ErrorCode.SYNTAX_ERROR);
 
     Policy select = Policy.newBuilder().addPrivileges(Privilege.SELECT).build();
-    Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller ada = TestingCallers.user("default", "ada", "Ada");
     assertThat(db.runAs(ada, "SHOW REJECTED ROWS FROM t").rows()).hasSize(3);
     for (Policy.Builder policy :
         List.of(

@@ -200,10 +200,10 @@ final class SessionFactory {
       session.examine(context);
       Caller caller = context.caller();
       // Most drivers wrap every query in a transaction, and few queries read the time.
-      if (caller.transactionStart() != null && (caller.inTransaction() || !repeatable)) {
-        session.useTime(caller.transactionStart());
+      if (caller.scope().transactionStart() != null && (caller.inTransaction() || !repeatable)) {
+        session.useTime(caller.scope().transactionStart());
       } else if (caller.inTransaction()) {
-        TransactionIds.findStart(caller.transaction()).ifPresent(session::useTime);
+        TransactionIds.findStart(caller.scope().transaction()).ifPresent(session::useTime);
       }
       return session;
     } catch (WeirException e) {

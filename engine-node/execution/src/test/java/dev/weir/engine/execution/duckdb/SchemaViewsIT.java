@@ -12,6 +12,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.testing.TestingEngine;
 import java.nio.file.Path;
 import java.util.List;
@@ -140,7 +141,7 @@ class SchemaViewsIT {
 
   @Test
   void shouldHideUnauthorizedRelations() {
-    Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
+    Caller bob = TestingCallers.user("default", "bob", "Bob");
     engine.warehouse().meta().grant("bob", "sales.Secret", Policy.getDefaultInstance());
     for (String sql :
         List.of(

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.gateway.SqlGateway;
@@ -60,7 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class FlightSqlEngineIT {
   private static final long METADATA_BYTES = 1 << 20;
-  private static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  private static final Caller ADMIN = TestingCallers.admin("default", "admin", "Admin");
   private static final CallOption TOKEN = new CredentialCallOption(new BearerCredentialWriter("x"));
 
   @TempDir static Path folder;

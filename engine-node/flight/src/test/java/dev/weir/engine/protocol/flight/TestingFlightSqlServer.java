@@ -4,7 +4,7 @@ import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.load.upload.UploadDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ final class TestingFlightSqlServer implements AutoCloseable {
   private static final Authenticator TOKENS =
       token ->
           switch (token) {
-            case ADA -> new Caller("default", "ada", "Ada", List.of(), true);
-            case BOB -> new Caller("default", "bob", "Bob", List.of(), false);
+            case ADA -> TestingCallers.admin("default", "ada", "Ada");
+            case BOB -> TestingCallers.user("default", "bob", "Bob");
             default ->
                 throw new WeirException(ErrorCode.UNAUTHENTICATED, "The token is unknown.", "No.");
           };

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
@@ -17,7 +18,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.Removal;
-import dev.weir.contracts.query.v1.CallerName;
+import dev.weir.contracts.query.v1.CallerMessage;
 import dev.weir.contracts.query.v1.CancelResponse;
 import dev.weir.contracts.query.v1.Chunk;
 import dev.weir.contracts.query.v1.DescribeAfterRequest;
@@ -188,17 +189,17 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
                 .setJson(
                     json(
                         gateway.history(
-                            QueryRequestDecoder.caller(request.getCaller()), request.getLimit())))
+                            CallerMessages.decode(request.getCaller()), request.getLimit())))
                 .build());
   }
 
   @Override
-  public void inspect(CallerName caller, StreamObserver<ReportDocument> client) {
+  public void inspect(CallerMessage caller, StreamObserver<ReportDocument> client) {
     respond(
         client,
         () ->
             ReportDocument.newBuilder()
-                .setJson(json(gateway.inspect(QueryRequestDecoder.caller(caller))))
+                .setJson(json(gateway.inspect(CallerMessages.decode(caller))))
                 .build());
   }
 
@@ -326,7 +327,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
                 Collectors.toMap(
                     LoadHead.Option::getName, option -> List.copyOf(option.getValuesList())));
     return new FileUpload(
-        QueryRequestDecoder.caller(head.getCaller()),
+        CallerMessages.decode(head.getCaller()),
         head.getTable(),
         head.hasFormat() ? head.getFormat() : null,
         head.getFileName(),
@@ -338,10 +339,10 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     return find(name.getCaller(), name.getId());
   }
 
-  private QueryHandle find(CallerName caller, String id) {
+  private QueryHandle find(CallerMessage caller, String id) {
     QueryHandle found =
         gateway
-            .find(id, QueryRequestDecoder.caller(caller))
+            .find(id, CallerMessages.decode(caller))
             .orElseThrow(
                 () ->
                     new WeirException(

@@ -2,14 +2,12 @@ package dev.weir.engine.protocol.grpc;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.UserAttributes;
-import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
 import dev.weir.contracts.query.v1.Source;
 import dev.weir.contracts.query.v1.StatementRequest;
@@ -39,7 +37,7 @@ final class QueryRequestDecoder {
   static QueryRequest request(StatementRequest message) {
     try {
       return new QueryRequest(
-              caller(message.getCaller()),
+              CallerMessages.decode(message.getCaller()),
               message.getSql(),
               values(message.getParametersList()),
               message.getFiltersList().stream().map(QueryRequestDecoder::filter).toList(),
@@ -65,30 +63,6 @@ final class QueryRequestDecoder {
           "Run the same Weir release on all components of the warehouse.",
           e);
     }
-  }
-
-  static Caller caller(CallerName name) {
-    List<String> roles = List.copyOf(name.getRolesList());
-    return name.getId().isEmpty()
-        ? new Caller(
-            name.getTenant(), name.getPrincipal(), name.getDisplayName(), roles, name.getAdmin())
-        : new Caller(
-            name.getTenant(),
-            name.getPrincipal(),
-            name.getDisplayName(),
-            roles,
-            name.getAdmin(),
-            name.getId(),
-            name.getRoleRevisionsMap(),
-            List.copyOf(name.getLimitedByList()),
-            "",
-            name.hasSession() ? name.getSession() : null,
-            name.hasTransaction() ? name.getTransaction() : null,
-            name.hasViewer() ? name.getViewer() : null,
-            name.getUnattended(),
-            name.getHistoryDenied(),
-            null,
-            UserAttributes.decode(name.getAttributesMap()));
   }
 
   private static Origin origin(Source source) {

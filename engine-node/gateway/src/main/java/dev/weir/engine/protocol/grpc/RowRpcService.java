@@ -1,6 +1,7 @@
 package dev.weir.engine.protocol.grpc;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.v1.ChannelRequest;
 import dev.weir.contracts.query.v1.LoadPart;
@@ -35,7 +36,7 @@ final class RowRpcService extends RowStreamServiceGrpc.RowStreamServiceImplBase 
 
   @Override
   public void findChannel(ChannelRequest request, StreamObserver<RowStreamDocument> client) {
-    Caller caller = QueryRequestDecoder.caller(request.getCaller());
+    Caller caller = CallerMessages.decode(request.getCaller());
     calls.accept(
         client, () -> document(rows.findChannel(caller, request.getTable(), request.getChannel())));
   }

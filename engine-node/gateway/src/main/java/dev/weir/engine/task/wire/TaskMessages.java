@@ -6,16 +6,17 @@ import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.engine.v1.Position;
 import dev.weir.contracts.engine.v1.Queued;
 import dev.weir.contracts.engine.v1.Task;
-import dev.weir.contracts.engine.v1.TaskCaller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.query.v1.CallerMessage;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.QueueWait;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,25 +75,12 @@ public final class TaskMessages {
     return message;
   }
 
-  private static TaskCaller message(Caller caller) {
-    TaskCaller.Builder message =
-        TaskCaller.newBuilder()
-            .setTenant(caller.tenant())
-            .setPrincipal(caller.principal())
-            .setDisplayName(caller.displayName())
-            .addAllRoles(caller.roles())
-            .setAdmin(caller.admin())
-            .setUnattended(caller.unattended());
-    if (caller.session() != null) {
-      message.setSession(caller.session());
-    }
-    if (caller.transaction() != null) {
-      message.setTransaction(caller.transaction());
-    }
-    if (caller.transactionStart() != null) {
-      message.setTransactionStartEpochMillis(caller.transactionStart().toEpochMilli());
-    }
-    return message.build();
+  /**
+   * Omits the users who limit the caller. The gateway applies their permissions to every relation
+   * that it resolves, and the node finds a view's policies by a list of only the view's authors.
+   */
+  private static CallerMessage.Builder message(Caller caller) {
+    return CallerMessages.encode(caller).toBuilder().clearLimitedBy();
   }
 
   private static Filter message(TableFilter filter) {
@@ -121,7 +108,7 @@ public final class TaskMessages {
 
   static QueryContext context(Task task, Origin origin) {
     QueryRequest request =
-        QueryRequest.of(caller(task.getCaller()), task.getSql(), origin)
+        QueryRequest.of(CallerMessages.decode(task.getCaller()), task.getSql(), origin)
             .withParameters(TaskValues.values(task.getParametersList()))
             .withFilters(task.getFiltersList().stream().map(TaskMessages::filter).toList())
             .withDefaultNamespace(task.getDefaultNamespace())
@@ -137,23 +124,6 @@ public final class TaskMessages {
         now,
         now.plusMillis(task.getTimeoutMillis()),
         task.hasNeighbour() ? task.getNeighbour() : null);
-  }
-
-  private static Caller caller(TaskCaller message) {
-    Caller caller =
-        new Caller(
-                message.getTenant(),
-                message.getPrincipal(),
-                message.getDisplayName(),
-                List.copyOf(message.getRolesList()),
-                message.getAdmin())
-            .withSession(message.hasSession() ? message.getSession() : null)
-            .withTransaction(message.hasTransaction() ? message.getTransaction() : null)
-            .withTransactionStart(
-                message.hasTransactionStartEpochMillis()
-                    ? Instant.ofEpochMilli(message.getTransactionStartEpochMillis())
-                    : null);
-    return message.getUnattended() ? caller.asUnattended() : caller;
   }
 
   private static TableFilter filter(Filter filter) {

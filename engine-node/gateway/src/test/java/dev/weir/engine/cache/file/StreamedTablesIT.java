@@ -14,6 +14,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
@@ -47,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class StreamedTablesIT {
   private static final long CACHE_BYTES = 600_000;
-  private static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  private static final Caller ADMIN = TestingCallers.admin("default", "admin", "Admin");
   private static final String BIG =
       "SELECT range AS id, (hash(range) >> 1)::BIGINT AS h, (range % 7)::INTEGER AS kind,"
           + " CASE WHEN range % 5 > 0 THEN md5(range::VARCHAR) END AS text,"
@@ -249,7 +250,7 @@ class StreamedTablesIT {
   @Tag("long")
   @Test
   void shouldApplyRowFiltersAndMasks() throws SQLException {
-    Caller clerk = new Caller("default", "clerk", "Clerk", List.of(), false);
+    Caller clerk = TestingCallers.user("default", "clerk", "Clerk");
     node.warehouse()
         .meta()
         .grant(

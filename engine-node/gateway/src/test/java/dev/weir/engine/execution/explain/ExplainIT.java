@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
@@ -95,7 +96,7 @@ class ExplainIT {
     node.run("SET max_threads=16");
     assertThat(lines(sql)).containsExactlyElementsOf(documentedPipeline(16));
     // The setting applies only to the caller who set it.
-    Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
+    Caller bob = TestingCallers.user("default", "bob", "Bob");
     assertThat(
             TestingNode.json(
                 node.run(QueryRequest.of(bob, sql, TestingEngine.request(sql).origin()))))

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class TaskMessagesTest {
   private static final Caller ADA =
-      new Caller("house", "ada", "Ada Ç", List.of("analyst", "writer"), true);
+      TestingCallers.admin("house", "ada", "Ada Ç", "analyst", "writer");
 
   private static final Neighbour PEER =
       Neighbour.newBuilder().setHost("10.0.0.7").setPort(7440).setName("nodes").build();
@@ -94,6 +95,16 @@ class TaskMessagesTest {
     assertThat(received.request().asOf()).isEqualTo(request.asOf());
     assertThat(received.deadline()).isAfter(Instant.now());
     assertThat(received.peer()).isEqualTo(PEER);
+  }
+
+  @Test
+  void shouldSendAllOfTheCallerExceptTheUsersWhoLimitIt() {
+    Caller guest = ADA.asUnattended().withoutHistory().withSession("s");
+    QueryRequest request =
+        QueryRequest.of(
+            guest.withLimits(List.of("bob")), "SELECT 1", Origin.of(Origin.Kind.REPORT));
+
+    assertThat(roundTrip(request).caller()).isEqualTo(guest);
   }
 
   @Test

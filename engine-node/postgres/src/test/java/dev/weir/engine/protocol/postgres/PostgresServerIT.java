@@ -10,10 +10,10 @@ import dev.weir.contracts.component.TestingCertificate;
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.testing.TestingNode;
 import java.io.IOException;
@@ -561,7 +561,7 @@ class PostgresServerIT {
   }
 
   private static List<QueryStatus> history() {
-    return node.gateway().history(new Caller("default", "ada", "Ada", List.of(), true), 1);
+    return node.gateway().history(TestingCallers.admin("default", "ada", "Ada"), 1);
   }
 
   private static int running() {

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.protocol.postgres.session.StatementExecutor;
 import dev.weir.engine.testing.TestingNode;
 import io.prometheus.client.CollectorRegistry;
@@ -30,8 +31,8 @@ public final class TestingPostgresServer implements AutoCloseable {
   private final Map<String, Caller> tokens =
       new ConcurrentHashMap<>(
           Map.of(
-              ADA, new Caller("default", "ada", "Ada", List.of(), true),
-              BOB, new Caller("default", "bob", "Bob", List.of(), false)));
+              ADA, TestingCallers.admin("default", "ada", "Ada"),
+              BOB, TestingCallers.user("default", "bob", "Bob")));
   private final List<InetSocketAddress> peers = new CopyOnWriteArrayList<>();
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final PostgresServer server;

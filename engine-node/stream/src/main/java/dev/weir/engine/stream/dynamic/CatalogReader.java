@@ -108,7 +108,7 @@ final class CatalogReader {
             .build();
     Principal stored =
         meta.call(stub -> stub.listPrincipals(request)).getPrincipalsList().stream()
-            .filter(each -> Caller.of(each).id().equals(author.id()))
+            .filter(each -> each.getId().equals(author.id()))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -119,18 +119,9 @@ final class CatalogReader {
                             + ", who defined the dynamic table, no longer exists",
                         "Review the query with SHOW CREATE TABLE, then take the table over with CREATE OR REPLACE DYNAMIC TABLE."));
     RoleExpiry.requireCurrent(stored);
-    Caller user = Caller.of(stored);
-    return new Caller(
-            user.tenant(),
-            user.principal(),
-            user.displayName(),
-            user.roles(),
-            user.admin() && author.limitedBy().isEmpty(),
-            user.id(),
-            user.roleRevisions(),
-            author.limitedBy(),
-            "")
-        .withAttributes(user.attributes())
+    boolean admin = stored.getAdmin() && author.limitedBy().isEmpty();
+    return Caller.of(stored.toBuilder().setAdmin(admin).build())
+        .withLimits(author.limitedBy())
         .asUnattended();
   }
 }

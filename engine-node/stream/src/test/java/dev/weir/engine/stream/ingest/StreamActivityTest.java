@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.testing.TestingCallers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class StreamActivityTest {
   @Test
   void shouldRecordTheFirstBatchAtOnceAndTheOthersInOneEntry() {
     List<String> entries = new ArrayList<>();
-    Caller caller = new Caller("default", "ada", "Ada", List.of(), false);
+    Caller caller = TestingCallers.user("default", "ada", "Ada");
 
     try (StreamActivity activity =
         new StreamActivity(query -> entries.add(query.status().sql()), "default")) {

@@ -39,7 +39,7 @@ public record CounterState(long last, boolean called, List<SessionValue> session
   }
 
   CounterState withCurrent(Caller caller, long value) {
-    if (caller.session() == null) {
+    if (caller.scope().session() == null) {
       return this;
     }
     return new CounterState(
@@ -67,6 +67,6 @@ public record CounterState(long last, boolean called, List<SessionValue> session
   }
 
   private static String digest(Caller caller) {
-    return Sha256.hex(caller.id() + " " + caller.session(), DIGEST_BYTES);
+    return Sha256.hex(caller.id() + " " + caller.scope().session(), DIGEST_BYTES);
   }
 }

@@ -14,7 +14,6 @@ import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.parse.EnumTypes;
@@ -99,10 +98,8 @@ public final class TableAccess {
   }
 
   private Relation resolve(TableName name, Caller caller) {
-    ResolveResponse response =
-        meta.call(stub -> stub.resolve(Scopes.resolve(caller).addNames(name).build()));
-    Scopes.requireApplied(caller, response.getScoped());
-    return response.getRelations(0);
+    return meta.call(stub -> stub.resolve(Scopes.resolve(caller).addNames(name).build()))
+        .getRelations(0);
   }
 
   /**
@@ -119,9 +116,7 @@ public final class TableAccess {
     if (namespace != null) {
       request.addAllNamespace(Arrays.asList(namespace.levels()));
     }
-    ListRelationsResponse response = meta.call(stub -> stub.listRelations(request.build()));
-    Scopes.requireApplied(caller, response.getScoped());
-    return response;
+    return meta.call(stub -> stub.listRelations(request.build()));
   }
 
   /**

@@ -6,19 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingCallers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UploadDirectoryTest {
-  private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of(), true);
+  private static final Caller ADA = TestingCallers.user("default", "ada", "Ada");
+  private static final Caller BOB = TestingCallers.admin("default", "bob", "Bob");
 
   @TempDir Path folder;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.protocol.postgres.TestingPostgresServer;
 import dev.weir.engine.testing.TestingNode;
@@ -408,7 +409,7 @@ class SystemCatalogIT {
           .extracting("SQLState")
           .isEqualTo("57014");
     }
-    Caller admin = new Caller("default", "ada", "Ada", List.of(), true);
+    Caller admin = TestingCallers.admin("default", "ada", "Ada");
     assertThat(node.gateway().history(admin, 10)).anyMatch(query -> query.sql().equals(endless));
     assertThat(query(weir, "SELECT count(*) FROM pg_am").getLast()).containsExactly("2");
   }
