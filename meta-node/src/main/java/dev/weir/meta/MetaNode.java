@@ -115,7 +115,7 @@ public final class MetaNode implements AutoCloseable {
             this::context,
             EncryptionProperties.of(store),
             new TableCredentials(store),
-            new ExternalWriteRule(config.listen() == null ? null : config.listen().token(), clock));
+            new ExternalWriteRule(clock));
     this.servers =
         MetaGrpcServers.open(
             config,

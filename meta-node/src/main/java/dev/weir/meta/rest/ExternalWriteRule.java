@@ -1,6 +1,5 @@
 package dev.weir.meta.rest;
 
-import dev.weir.contracts.component.ComponentToken;
 import dev.weir.meta.stream.LogFence;
 import dev.weir.storage.iceberg.PrimaryKeyRule;
 import dev.weir.storage.iceberg.ReplicaRule;
@@ -12,17 +11,14 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.exceptions.BadRequestException;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the commits of other engines that streamed rows could undo, or that could duplicate a
  * primary key. Rows that are acknowledged after the check are concurrent with the commit, so they
- * may follow it. Thread-safe.
- *
- * @param components identifies Weir's components, which order and check their own writes; null if
- *     they do not use REST
+ * may follow it. Weir's components are exempt, because they order and check their own writes.
+ * Thread-safe.
  */
-public record ExternalWriteRule(@Nullable ComponentToken components, Clock clock) {
+public record ExternalWriteRule(Clock clock) {
   /** The time beyond its commit interval for which a stream may pause and still count as active. */
   private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
@@ -32,8 +28,7 @@ public record ExternalWriteRule(@Nullable ComponentToken components, Clock clock
    * @throws BadRequestException if the rule refuses one of them
    */
   List<TableMetadata> commit(RestCall call, List<UpdateTableRequest> changes) {
-    String presented = call.request().header(ComponentToken.HTTP_HEADER);
-    if (components != null && presented != null && components.matches(presented)) {
+    if (call.request().caller().isComponent()) {
       return call.committer().commit(changes);
     }
     return call.committer()

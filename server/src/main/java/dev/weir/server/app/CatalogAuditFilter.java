@@ -1,8 +1,5 @@
 package dev.weir.server.app;
 
-import dev.weir.config.Role;
-import dev.weir.config.ServerSettings;
-import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.meta.rest.CatalogChange;
@@ -22,11 +19,9 @@ import java.util.List;
 public class CatalogAuditFilter implements ContainerResponseFilter {
   // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<AuditLog> audit;
-  private final Instance<ServerSettings> settings;
 
-  public CatalogAuditFilter(Instance<AuditLog> audit, Instance<ServerSettings> settings) {
+  public CatalogAuditFilter(Instance<AuditLog> audit) {
     this.audit = audit;
-    this.settings = settings;
   }
 
   @Override
@@ -34,7 +29,7 @@ public class CatalogAuditFilter implements ContainerResponseFilter {
     if (!(request.getProperty(CatalogChange.PROPERTY) instanceof List<?> changes)
         || changes.isEmpty()
         || !(request.getProperty("weir.caller") instanceof Caller caller)
-        || isFromComponent(request)) {
+        || caller.isComponent()) {
       return;
     }
     for (Object each : changes) {
@@ -47,12 +42,5 @@ public class CatalogAuditFilter implements ContainerResponseFilter {
         audit.get().record(caller, change.action(), change.object(), AuditLog.OK);
       }
     }
-  }
-
-  private boolean isFromComponent(ContainerRequestContext request) {
-    String presented = request.getHeaderString(ComponentToken.HTTP_HEADER);
-    return presented != null
-        && settings.get().role() == Role.META
-        && settings.get().componentToken().matches(presented);
   }
 }

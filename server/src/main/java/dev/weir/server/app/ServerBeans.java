@@ -28,6 +28,7 @@ import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.history.HistoryGateway;
 import dev.weir.web.mail.Mailer;
 import dev.weir.web.output.GuardedGateway;
+import dev.weir.web.server.access.CallerKinds;
 import io.prometheus.client.CollectorRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -157,6 +158,13 @@ public class ServerBeans {
   @Singleton
   Authenticator authenticator(ProcessComponents components) {
     return components.authenticator();
+  }
+
+  /** Components send HTTP requests only to the catalog of a meta pod. */
+  @Produces
+  @Singleton
+  CallerKinds callerKinds(ServerSettings settings) {
+    return new CallerKinds(settings.role() == Role.META ? settings.componentToken() : null);
   }
 
   @Produces

@@ -26,6 +26,10 @@ public final class CatalogHeaders implements AuthManager {
   private static final String ADMIN_FOLDER = "weir.admin.folder";
   private static final String INTERNAL_FOLDER = "weir.internal.folder";
 
+  /** A W3C trace context whose flags tell the receiver not to record. The IDs are arbitrary. */
+  private static final String UNSAMPLED_TRACE =
+      "00-00000000000000000000000000000001-0000000000000001-00";
+
   /**
    * @param unusedName the name of the catalog, which Iceberg passes to every implementation
    */
@@ -58,6 +62,9 @@ public final class CatalogHeaders implements AuthManager {
       headers.put(ComponentToken.HTTP_HEADER, internal.authorization());
       if (Tracing.isInTrace()) {
         Tracing.inject(headers::put);
+      } else {
+        // Polling would otherwise start a trace on the meta pod with every request.
+        headers.put("traceparent", UNSAMPLED_TRACE);
       }
       return DefaultAuthSession.of(HTTPHeaders.of(headers)).authenticate(request);
     }

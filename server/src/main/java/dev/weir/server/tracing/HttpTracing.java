@@ -1,6 +1,5 @@
 package dev.weir.server.tracing;
 
-import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.tracing.TraceSpan;
 import dev.weir.contracts.tracing.Tracing;
 import io.smallrye.common.vertx.VertxContext;
@@ -54,17 +53,12 @@ public class HttpTracing {
     routing.next();
   }
 
-  /**
-   * Excludes probes, static files, WebSockets, and the catalog requests that components make
-   * outside a trace.
-   */
+  /** Excludes probes, static files and WebSockets. */
   private static boolean isTraced(HttpServerRequest request) {
     String path = request.path();
     return path != null
         && (path.startsWith("/api/") || path.startsWith("/iceberg/") || path.equals("/mcp"))
-        && !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
-        && (request.getHeader(ComponentToken.HTTP_HEADER) == null
-            || Tracing.hasParent(request::getHeader));
+        && !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE));
   }
 
   private static void end(TraceSpan span, RoutingContext routing, boolean responded) {

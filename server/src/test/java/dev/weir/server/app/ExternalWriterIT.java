@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.weir.contracts.component.ComponentToken;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -50,9 +49,7 @@ class ExternalWriterIT {
         new RESTSessionCatalog(
             properties -> HTTPClient.builder(properties).uri(uri).build(),
             (_, _) -> internal().loadTable(TableIdentifier.of("default", "t")).io());
-    // The header exempts only a client that has the component token.
-    client.initialize(
-        "external", Map.of("uri", uri, "header." + ComponentToken.HTTP_HEADER, "gateway"));
+    client.initialize("external", Map.of("uri", uri));
   }
 
   @AfterAll

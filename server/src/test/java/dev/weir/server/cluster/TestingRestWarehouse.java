@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
@@ -113,9 +114,7 @@ final class TestingRestWarehouse implements AutoCloseable {
     MetaConfig.Bootstrap bootstrap =
         MetaConfig.Bootstrap.standard("weir_token-of-the-administrator");
     meta =
-        register(
-            MetaNode.start(
-                withToken(MetaConfig.single(root.resolve("meta"), bootstrap)), store, clock));
+        register(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store, clock));
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -126,25 +125,9 @@ final class TestingRestWarehouse implements AutoCloseable {
     properties.put("uri", "http://127.0.0.1:" + http.getAddress().getPort());
     properties.put("io-impl", ObjectStoreFileIO.class.getName());
     properties.putAll(clientProperties);
-    properties.put("header." + ComponentToken.HTTP_HEADER, TOKEN.authorization());
+
     catalog = register(new RESTCatalog());
     catalog.initialize("weir", properties);
-  }
-
-  /** Lets the catalog distinguish the gateways from other engines. */
-  private static MetaConfig withToken(MetaConfig config) {
-    return new MetaConfig(
-        config.self(),
-        config.logHost(),
-        config.founders(),
-        config.dataFolder(),
-        config.warehouseFolder(),
-        new MetaConfig.Listen("127.0.0.1", 0, TOKEN, null),
-        config.snapshotEveryEntries(),
-        config.writeTimeoutMillis(),
-        config.readTimeoutMillis(),
-        config.diskReserveBytes(),
-        config.bootstrap());
   }
 
   void onNextCommit(CommitHook hook) {
@@ -185,7 +168,7 @@ final class TestingRestWarehouse implements AutoCloseable {
         query,
         headers,
         exchange.getRequestBody().readAllBytes(),
-        TestingQueryRunner.ADMIN);
+        TestingQueryRunner.ADMIN.withKind(Caller.Kind.COMPONENT));
   }
 
   /** Returns the compute node of {@link #startCluster}. */

@@ -73,7 +73,11 @@ class RemoteCatalogTest {
           .containsOnly("Bearer " + TOKEN);
       assertThat(requests)
           .extracting(headers -> headers.getFirst("traceparent"))
-          .containsExactly(null, "00-" + query.traceId() + "-" + query.id() + "-01");
+          .satisfiesExactly(
+              unsampled -> assertThat(unsampled).matches("00-[0-9a-f]{32}-[0-9a-f]{16}-00"),
+              sampled ->
+                  assertThat(sampled)
+                      .isEqualTo("00-" + query.traceId() + "-" + query.id() + "-01"));
     } finally {
       meta.stop(0);
     }

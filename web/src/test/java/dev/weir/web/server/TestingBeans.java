@@ -17,6 +17,7 @@ import dev.weir.web.WebNode;
 import dev.weir.web.background.ExportService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.mail.Mailer;
+import dev.weir.web.server.access.CallerKinds;
 import dev.weir.web.testing.TestingWebWarehouse;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -47,6 +48,12 @@ public class TestingBeans {
   @Singleton
   WebNode.Ports ports(TestingWebWarehouse warehouse) throws IOException {
     return warehouse.ports(Files.createTempDirectory("weir-web"));
+  }
+
+  @Produces
+  @Singleton
+  CallerKinds callerKinds() {
+    return new CallerKinds(null);
   }
 
   @Produces

@@ -57,17 +57,24 @@ public class AuthFilter implements ContainerRequestFilter {
   // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<Authenticator> authenticator;
   private final Instance<AccessServices> access;
+  private final Instance<CallerKinds> kinds;
 
-  public AuthFilter(Instance<Authenticator> authenticator, Instance<AccessServices> access) {
+  public AuthFilter(
+      Instance<Authenticator> authenticator,
+      Instance<AccessServices> access,
+      Instance<CallerKinds> kinds) {
     this.authenticator = authenticator;
     this.access = access;
+    this.kinds = kinds;
   }
 
   @Override
   public void filter(ContainerRequestContext request) {
     String path = request.getUriInfo().getPath();
     if (!isSignIn(request, path) && !isProbe(request, path)) {
-      request.setProperty(Callers.PROPERTY, authenticate(request, path.startsWith("/api/")));
+      Caller caller = authenticate(request, path.startsWith("/api/"));
+      Caller.Kind kind = kinds.get().classify(caller, request::getHeaderString);
+      request.setProperty(Callers.PROPERTY, caller.withKind(kind));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleRequest;
@@ -75,9 +76,10 @@ public class RoleEndpoint {
           @Nullable String ifMatch,
       @RequestBody(required = true) RoleRequest role) {
     OptionalLong version = IfMatch.parse(ifMatch);
+    Caller caller = Callers.of(request);
     return version.isPresent()
-        ? roles.edit(Callers.of(request), name, role, version.getAsLong())
-        : roles.put(Callers.of(request), name, role, Callers.isReconciler(request));
+        ? roles.edit(caller, name, role, version.getAsLong())
+        : roles.put(caller, name, role, caller.isReconciler());
   }
 
   /** Checks a role against the tables without storing it. */

@@ -1,6 +1,7 @@
 package dev.weir.web.server.activity;
 
 import dev.weir.contracts.bill.BudgetUse;
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.activity.BudgetRequest;
 import dev.weir.web.server.http.Callers;
 import dev.weir.web.usage.BudgetService;
@@ -57,13 +58,15 @@ public class BudgetEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("role") String role,
       @RequestBody(required = true) BudgetRequest budget) {
-    return budgets.put(Callers.of(request), role, budget, Callers.isReconciler(request));
+    Caller caller = Callers.of(request);
+    return budgets.put(caller, role, budget, caller.isReconciler());
   }
 
   @DELETE
   @Path("/{role}")
   @Operation(operationId = "deleteBudget", summary = "Removes a role's budget; administrators only")
   public void delete(@Context ContainerRequestContext request, @PathParam("role") String role) {
-    budgets.delete(Callers.of(request), role, Callers.isReconciler(request));
+    Caller caller = Callers.of(request);
+    budgets.delete(caller, role, caller.isReconciler());
   }
 }

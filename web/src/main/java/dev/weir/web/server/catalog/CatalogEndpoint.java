@@ -1,5 +1,6 @@
 package dev.weir.web.server.catalog;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.DataServices;
 import dev.weir.web.api.catalog.CatalogResponse;
 import dev.weir.web.api.catalog.ColumnProfileResponse;
@@ -86,9 +87,10 @@ public class CatalogEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table) {
-    return Callers.isReconciler(request)
-        ? tables.readWithoutVisit(Callers.of(request), namespace, table)
-        : tables.read(Callers.of(request), namespace, table);
+    Caller caller = Callers.of(request);
+    return caller.isReconciler()
+        ? tables.readWithoutVisit(caller, namespace, table)
+        : tables.read(caller, namespace, table);
   }
 
   /** Updates the description, owner and tags of a table or view. */

@@ -41,7 +41,7 @@ public class ManualEditFilter implements ContainerResponseFilter {
       return;
     }
     Matcher path = OBJECT.matcher(request.getUriInfo().getRequestUri().getPath());
-    if (!path.matches() || Callers.isReconciler(request)) {
+    if (!path.matches() || Callers.of(request).isReconciler()) {
       return;
     }
     ManagedKind kind = ManagedKind.valueOf(path.group(1).toUpperCase(Locale.ROOT));

@@ -96,7 +96,7 @@ public class DashboardEndpoint {
     Caller caller = Callers.of(request);
     return costs.addTo(
         caller,
-        Callers.isReconciler(request)
+        caller.isReconciler()
             ? dashboards.readWithoutVisit(caller, slug)
             : dashboards.read(caller, slug));
   }

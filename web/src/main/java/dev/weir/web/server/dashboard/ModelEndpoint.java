@@ -68,7 +68,8 @@ public class ModelEndpoint {
   @Operation(operationId = "readModel", summary = "Returns a model, checked against its tables")
   public ModelResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return models.read(Callers.of(request), slug, !Callers.isReconciler(request));
+    Caller caller = Callers.of(request);
+    return models.read(caller, slug, !caller.isReconciler());
   }
 
   /** Validates and stores a model; stores nothing if it is invalid. */

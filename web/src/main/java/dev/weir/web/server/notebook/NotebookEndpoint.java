@@ -1,6 +1,7 @@
 package dev.weir.web.server.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
@@ -75,9 +76,10 @@ public class NotebookEndpoint {
   @Operation(operationId = "readNotebook", summary = "Returns a notebook and records the visit")
   public NotebookResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return Callers.isReconciler(request)
-        ? notebooks.readWithoutVisit(Callers.of(request), slug)
-        : notebooks.read(Callers.of(request), slug);
+    Caller caller = Callers.of(request);
+    return caller.isReconciler()
+        ? notebooks.readWithoutVisit(caller, slug)
+        : notebooks.read(caller, slug);
   }
 
   /** Returns a notebook's last scheduled or triggered run, with its results. */
