@@ -1064,7 +1064,7 @@ export interface JoinedTable {
   notices: string[];
 }
 
-export type Kind = "DASHBOARD" | "NOTEBOOK" | "REPORT" | "CONSOLE" | "CLI" | "REST" | "FLIGHT_SQL" | "JOB" | "SYSTEM";
+export type Kind = "DASHBOARD" | "NOTEBOOK" | "REPORT" | "CONSOLE" | "CLI" | "REST" | "FLIGHT_SQL" | "POSTGRES" | "MCP" | "PREVIEW" | "WEB" | "EXPORT" | "JOB" | "SYSTEM";
 
 export interface LineageColumn {
   column: string;

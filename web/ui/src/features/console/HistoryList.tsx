@@ -16,7 +16,7 @@ const FETCH_LIMIT = 200;
 export function recentStatements(queries: QueryStatus[], max: number): QueryStatus[] {
   const seen = new Set<string>();
   return queries
-    .filter((q) => ['CONSOLE', 'REST', 'CLI', 'FLIGHT_SQL'].includes(q.origin.kind))
+    .filter((q) => ['CONSOLE', 'REST', 'CLI', 'FLIGHT_SQL', 'POSTGRES', 'MCP'].includes(q.origin.kind))
     .filter((q) => !seen.has(q.sql.trim()) && seen.add(q.sql.trim()))
     .slice(0, max);
 }

@@ -8,6 +8,11 @@ export const ORIGIN_LABELS: Record<QueryStatus['origin']['kind'], string> = {
   CLI: 'CLI',
   REST: 'REST',
   FLIGHT_SQL: 'Flight SQL',
+  POSTGRES: 'PostgreSQL',
+  MCP: 'MCP',
+  PREVIEW: 'Preview',
+  WEB: 'Web app',
+  EXPORT: 'Export',
   JOB: 'Job',
   SYSTEM: 'System',
 };
@@ -17,7 +22,6 @@ export const shortName = (name: string) => name.replace(/^default\//, '');
 
 /** Describes the origin of a query: `on-time / by-origin`, or the client type if unnamed. */
 export function originText({ origin }: QueryStatus): string {
-  if (origin.kind === 'FLIGHT_SQL' && origin.part === 'postgres') return 'PostgreSQL';
   const name = origin.name ? shortName(origin.name) : ORIGIN_LABELS[origin.kind];
   return origin.part ? `${name} / ${origin.part}` : name;
 }

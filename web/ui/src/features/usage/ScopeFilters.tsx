@@ -42,6 +42,8 @@ export function FilterSelect({ label, value = '', options, onChange }: FilterSel
 
 const KEYS_STALE_MILLIS = 60_000;
 const ALL = ['', 'All'] as const;
+// The query of an export is recorded as a job.
+const ORIGINS = Object.entries(ORIGIN_LABELS).filter(([kind]) => kind !== 'EXPORT');
 
 /** Lists the users or clusters that have usage, including removed ones. */
 function useNames(by: 'user' | 'cluster', enabled: boolean) {
@@ -84,7 +86,7 @@ export function ScopeFilters({ filters, onChange }: ScopeFiltersProps) {
       <FilterSelect
         label="Origin"
         value={filters.origin}
-        options={[ALL, ...Object.entries(ORIGIN_LABELS)]}
+        options={[ALL, ...ORIGINS]}
         onChange={(origin) => onChange({ origin, name: '' })}
       />
       {filters.name && (

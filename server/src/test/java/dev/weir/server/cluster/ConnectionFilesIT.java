@@ -3,7 +3,6 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -11,10 +10,9 @@ import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.command.ExportLease;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.server.testing.TestingBucketConnection;
@@ -86,7 +84,7 @@ class ConnectionFilesIT {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
     QueryRequest request = TestingQueryRunner.request("");
     QueryContext rest = new QueryContext("export", request, now.get(), now.get());
-    QueryContext flight = rest.withRequest(request.withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL)));
+    QueryContext flight = rest.withRequest(request.withReceivesWarnings(false));
     List<String> warnings = new ArrayList<>();
     try (ExportLease lease = lease("stalled.csv", now::get)) {
       assertThat(lease.hasLapsed()).isFalse();
@@ -147,7 +145,7 @@ class ConnectionFilesIT {
     QueryRequest export =
         TestingQueryRunner.request(
                 "COPY (SELECT name FROM people JOIN reals USING (id)) TO 'connection:lake/joined.csv'")
-            .withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL));
+            .withReceivesWarnings(false);
 
     assertThatThrownBy(() -> weir.run(export.withDialect(SqlDialect.POSTGRESQL)))
         .hasMessageContaining("cannot send the warning: USING");
@@ -268,8 +266,7 @@ class ConnectionFilesIT {
   }
 
   private static void runAsAda(String sql) {
-    weir.run(
-        TestingQueryRunner.request(TestingCallers.user("default", "ada", "Ada"), sql));
+    weir.run(TestingQueryRunner.request(TestingCallers.user("default", "ada", "Ada"), sql));
   }
 
   private static void restrict(String role, String object) {

@@ -80,7 +80,7 @@ public record QueryContext(
 
   /** Returns whether warnings reach the client. Flight SQL has none. */
   public boolean deliversWarnings() {
-    return !origin().equals(Origin.of(Origin.Kind.FLIGHT_SQL));
+    return request.receivesWarnings();
   }
 
   /**
@@ -117,11 +117,10 @@ public record QueryContext(
   /** Returns whether no user waits for the query, so that it yields to interactive queries. */
   public boolean isBackground() {
     return switch (origin().kind()) {
-      case JOB -> true;
-      case SYSTEM -> !origin().equals(Origin.WEB);
+      case JOB, SYSTEM -> true;
       case NOTEBOOK, REPORT -> caller().unattended();
       // The caller of a guest link is unattended too, but a user waits for its charts.
-      case DASHBOARD, CONSOLE, CLI, REST, FLIGHT_SQL -> false;
+      case DASHBOARD, CONSOLE, CLI, REST, FLIGHT_SQL, POSTGRES, MCP, PREVIEW, WEB, EXPORT -> false;
     };
   }
 

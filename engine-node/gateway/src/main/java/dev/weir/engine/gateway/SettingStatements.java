@@ -21,7 +21,7 @@ record SettingStatements(
    * statements.
    */
   private static final Set<Origin.Kind> SESSION_ORIGINS =
-      Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL);
+      Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL, Origin.Kind.POSTGRES);
 
   CommandOutput run(SettingCommand command, QueryContext context, CommandRunner.Progress progress)
       throws InterruptedException {
@@ -57,7 +57,7 @@ record SettingStatements(
       String name, QueryContext context, CommandRunner.Progress progress)
       throws InterruptedException {
     Origin.Kind origin = context.origin().kind();
-    if (origin != Origin.Kind.CLI && origin != Origin.Kind.FLIGHT_SQL) {
+    if (origin != Origin.Kind.CLI && !origin.isDriver()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "USE needs a session with a default namespace, which only drivers and the CLI have",
@@ -84,7 +84,7 @@ record SettingStatements(
   }
 
   private static CommandOutput setDialect(SqlDialect dialect, QueryContext context) {
-    if (context.origin().kind() != Origin.Kind.FLIGHT_SQL) {
+    if (!context.origin().kind().isDriver()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "only the session of a PostgreSQL or Flight SQL client has a dialect",

@@ -9,7 +9,6 @@ import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.ModelCatalog;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
@@ -246,7 +245,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     ClusterLimits limits = lifecycle.validate(request);
     QueryContext context = lifecycle.context(numbered(request), limits);
     // Only a driver converts its values to the inferred types of the parameters.
-    if (request.origin().kind() != Origin.Kind.FLIGHT_SQL || !request.parameters().isEmpty()) {
+    if (!request.origin().kind().isDriver() || !request.parameters().isEmpty()) {
       return prepared.describe(context, limits);
     }
     return ParameterTypes.describeWithGuesses(() -> prepared.describe(context, limits));

@@ -27,7 +27,13 @@ final class TrinoDescriber {
    * The clients that need the columns. Other origins only check a statement, and resume no cluster.
    */
   private static final Set<Origin.Kind> SQL_CLIENTS =
-      Set.of(Origin.Kind.FLIGHT_SQL, Origin.Kind.REST);
+      Set.of(
+          Origin.Kind.FLIGHT_SQL,
+          Origin.Kind.POSTGRES,
+          Origin.Kind.REST,
+          Origin.Kind.MCP,
+          Origin.Kind.PREVIEW,
+          Origin.Kind.EXPORT);
 
   private final SessionOpener sessions;
   private final Clusters clusters;

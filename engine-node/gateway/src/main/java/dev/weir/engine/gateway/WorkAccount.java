@@ -60,8 +60,9 @@ record WorkAccount(
   /** The warnings of charts, cells and reports concern their values, and reach other users. */
   private boolean isReadByCallerOnly() {
     return switch (context.origin().kind()) {
-      case CONSOLE, CLI, REST, FLIGHT_SQL, JOB -> !context.caller().hasGuestName();
-      case DASHBOARD, NOTEBOOK, REPORT, SYSTEM -> false;
+      case CONSOLE, CLI, REST, FLIGHT_SQL, POSTGRES, MCP, PREVIEW, EXPORT, JOB ->
+          !context.caller().hasGuestName();
+      case DASHBOARD, NOTEBOOK, REPORT, WEB, SYSTEM -> false;
     };
   }
 

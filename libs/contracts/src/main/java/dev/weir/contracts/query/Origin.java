@@ -10,32 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param part the chart or cell; null if the query belongs to the whole object
  */
 public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
+  public static final Origin POSTGRES = of(Kind.POSTGRES);
+  public static final Origin MCP = of(Kind.MCP);
+  public static final Origin PREVIEW = of(Kind.PREVIEW);
+  public static final Origin WEB = of(Kind.WEB);
+  public static final Origin EXPORT = of(Kind.EXPORT);
 
-  /**
-   * The origin of the chart builder's previews, which the query history does not list. It has no
-   * kind of its own, because gateways of earlier releases reject an unknown kind.
-   */
-  public static final Origin PREVIEW = new Origin(Kind.REST, null, "preview");
-
-  /**
-   * The origin of the statements of PostgreSQL clients. It shares its kind with the other protocol
-   * of SQL drivers, because the pods of earlier releases cannot read a new kind from the history.
-   */
-  public static final Origin POSTGRES = new Origin(Kind.FLIGHT_SQL, null, "postgres");
-
-  /** The origin of the statements that Weir generates for a page for which a user waits. */
-  public static final Origin WEB = new Origin(Kind.SYSTEM, null, "web");
-
-  /**
-   * The origin of the statements that MCP tools run. It has no kind of its own, because gateways of
-   * earlier releases reject an unknown kind.
-   */
-  public static final Origin MCP = new Origin(Kind.REST, null, "mcp");
-
-  /** The origin with which an export asks for {@link StatementDescription#resultKey}. */
-  public static final Origin EXPORT = new Origin(Kind.REST, null, "export");
-
-  /** The kinds of origin. */
+  /** The kinds of origin. Their names are stored, in at most 16 characters. */
   public enum Kind {
     DASHBOARD,
     NOTEBOOK,
@@ -44,9 +25,40 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
     CLI,
     REST,
     FLIGHT_SQL,
+    /** A client of the PostgreSQL protocol. */
+    POSTGRES,
+    /** An MCP tool. */
+    MCP,
+    /** A preview in an editor, which the list of a user's recent queries omits. */
+    PREVIEW,
+    /** A statement that Weir generates for a page for which a user waits. */
+    WEB,
+    /** An export that asks for {@link StatementDescription#resultKey}. Its query runs as a job. */
+    EXPORT,
     /** A background job. The origin's name is the job ID. */
     JOB,
-    SYSTEM
+    SYSTEM;
+
+    /** Returns whether the client is a SQL driver, which has a session and typed parameters. */
+    public boolean isDriver() {
+      return this == FLIGHT_SQL || this == POSTGRES;
+    }
+  }
+
+  /** Converts the history that 0.2.0 stored, which has some kinds as the part of another kind. */
+  public Origin {
+    if (name == null && part != null) {
+      Kind stored =
+          switch (kind + "/" + part) {
+            case "FLIGHT_SQL/postgres" -> Kind.POSTGRES;
+            case "REST/mcp" -> Kind.MCP;
+            case "REST/preview" -> Kind.PREVIEW;
+            case "SYSTEM/web" -> Kind.WEB;
+            default -> kind;
+          };
+      part = stored == kind ? part : null;
+      kind = stored;
+    }
   }
 
   /**

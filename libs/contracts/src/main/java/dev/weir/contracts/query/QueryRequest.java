@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param periodStarts the calendar of the models in the statement; null for the warehouse's
  * @param dialect the dialect of {@code sql}. Never sent to another process: the gateway's own
  *     protocols set it, and the gateway translates the statement to DuckDB's dialect
+ * @param receivesWarnings whether the client can receive warnings. If not, a statement is refused
+ *     where a missed warning would hide a wrong value
  */
 public record QueryRequest(
     Caller caller,
@@ -52,7 +54,8 @@ public record QueryRequest(
     ZoneId timeZone,
     boolean onlyIfRunning,
     @Nullable PeriodStarts periodStarts,
-    SqlDialect dialect) {
+    SqlDialect dialect,
+    boolean receivesWarnings) {
 
   /** Creates a request in UTC, without a parameter file or write ID. */
   public QueryRequest(
@@ -84,7 +87,8 @@ public record QueryRequest(
         ZoneOffset.UTC,
         false,
         null,
-        SqlDialect.DUCKDB);
+        SqlDialect.DUCKDB,
+        true);
   }
 
   /** Creates a request with default settings and no parameters or filters. */
@@ -137,6 +141,10 @@ public record QueryRequest(
 
   public QueryRequest withDialect(SqlDialect replacement) {
     return with(copy -> copy.dialect = replacement);
+  }
+
+  public QueryRequest withReceivesWarnings(boolean replacement) {
+    return with(copy -> copy.receivesWarnings = replacement);
   }
 
   public QueryRequest withOrigin(Origin replacement) {
@@ -192,7 +200,8 @@ public record QueryRequest(
         copy.timeZone,
         copy.onlyIfRunning,
         copy.periodStarts,
-        copy.dialect);
+        copy.dialect,
+        copy.receivesWarnings);
   }
 
   /** The components that a copy can change. */
@@ -214,5 +223,6 @@ public record QueryRequest(
     boolean onlyIfRunning = onlyIfRunning();
     @Nullable PeriodStarts periodStarts = periodStarts();
     SqlDialect dialect = dialect();
+    boolean receivesWarnings = receivesWarnings();
   }
 }

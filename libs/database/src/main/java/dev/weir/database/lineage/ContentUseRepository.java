@@ -81,7 +81,7 @@ public final class ContentUseRepository {
             + " CASE WHEN object = '' THEN 'table' ELSE LOWER(origin) END AS kind,"
             + " CASE WHEN object = '' THEN relation ELSE object END AS target,"
             + " used_day, principal, uses FROM table_reader WHERE tenant = ? AND used_day >= ?"
-            + " AND origin IN ('DASHBOARD', 'NOTEBOOK', 'CONSOLE', 'CLI', 'REST', 'FLIGHT_SQL')"
+            + " AND origin NOT IN ('REPORT', 'JOB', 'SYSTEM')"
             + ") counted GROUP BY kind, target, used_day",
         tenant,
         nowMillis);

@@ -171,11 +171,9 @@ public final class TableUseRepository {
    * aggregated.
    */
   private static String objectOf(Origin origin) {
+    Origin.Kind kind = origin.kind();
     boolean isStoredObject =
-        switch (origin.kind()) {
-          case DASHBOARD, NOTEBOOK, REPORT -> true;
-          case CONSOLE, CLI, REST, FLIGHT_SQL, JOB, SYSTEM -> false;
-        };
+        kind == Origin.Kind.DASHBOARD || kind == Origin.Kind.NOTEBOOK || kind == Origin.Kind.REPORT;
     return isStoredObject && origin.name() != null ? origin.name() : "";
   }
 

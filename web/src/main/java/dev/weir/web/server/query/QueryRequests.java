@@ -22,7 +22,7 @@ final class QueryRequests {
    * The values that a REST caller may set in the {@code origin} field. Other origins are reserved
    * for Weir's own components.
    */
-  private static final Set<String> ORIGINS = Set.of("CONSOLE", "CLI", "REST");
+  private static final Set<String> ORIGINS = Set.of("CONSOLE", "CLI", "REST", "PREVIEW");
 
   /** Maximum number of queries in one prefetch request: half of a cluster's default queue limit. */
   private static final int WARMED_MAX = 100;
@@ -150,9 +150,7 @@ final class QueryRequests {
     if (kind == null) {
       return Origin.of(Origin.Kind.REST);
     }
-    if (kind.equals("PREVIEW")) {
-      return Origin.PREVIEW;
-    }
+
     if (!ORIGINS.contains(kind)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,

@@ -41,7 +41,10 @@ public final class TableUsageBuffer {
   /** Records the table usage of a successful statement. */
   public void add(Caller caller, QueryStatus status, StatementUsage use) {
     Resolution read = use.takeRead();
-    if (status.state() != QueryState.SUCCEEDED || status.origin().kind() == Origin.Kind.SYSTEM) {
+    Origin.Kind origin = status.origin().kind();
+    if (status.state() != QueryState.SUCCEEDED
+        || origin == Origin.Kind.SYSTEM
+        || origin == Origin.Kind.WEB) {
       return;
     }
     TemporaryLineage temporary = new TemporaryLineage();

@@ -1,6 +1,5 @@
 package dev.weir.engine.analyzer.resolve;
 
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -134,7 +133,7 @@ public final class ComparedValues {
    * on a warning.
    */
   public static List<@Nullable Object> parametersOf(QueryRequest request) {
-    return request.origin().kind() == Origin.Kind.FLIGHT_SQL ? request.parameters() : List.of();
+    return request.origin().kind().isDriver() ? request.parameters() : List.of();
   }
 
   static List<ResolvedTable> listTables(Resolution resolution) {

@@ -457,6 +457,7 @@ final class StatementCalls {
   private static QueryRequest request(
       Caller caller, String sql, ClientSession session, List<@Nullable Object> parameters) {
     return QueryRequest.of(session.applyTo(caller), sql, Origin.of(Origin.Kind.FLIGHT_SQL))
+        .withReceivesWarnings(false)
         .withParameters(parameters)
         .withDefaultNamespace(session.namespace().isEmpty() ? null : session.namespace())
         .withCluster(session.cluster().isEmpty() ? null : session.cluster())

@@ -22,7 +22,6 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CommitFailures;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
@@ -42,7 +41,7 @@ public final class WriteMessages {
         WriteStart.newBuilder()
             .setTask(TaskMessages.builder(task.context(), cluster, peer))
             .setOrigin(request.origin().kind().name())
-            .setPostgresClient(request.origin().equals(Origin.POSTGRES))
+            .setReceivesWarnings(request.receivesWarnings())
             .setTranslated(task.context().translated())
             .setReplace(task.replace());
     if (request.writeId() != null) {
@@ -66,15 +65,13 @@ public final class WriteMessages {
 
   /** Rebuilds the write's context on the node. */
   public static QueryContext context(WriteStart start) {
-    Origin.Kind kind =
-        Stream.of(Origin.Kind.values())
-            .filter(each -> each.name().equals(start.getOrigin()))
-            .findAny()
-            .orElse(Origin.Kind.SYSTEM);
-    Origin origin = start.getPostgresClient() ? Origin.POSTGRES : Origin.of(kind);
+    Origin origin = Origin.of(Origin.Kind.valueOf(start.getOrigin()));
     QueryContext plain = TaskMessages.context(start.getTask(), origin);
     QueryRequest request =
-        plain.request().withWriteId(start.hasWriteId() ? start.getWriteId() : null);
+        plain
+            .request()
+            .withReceivesWarnings(start.getReceivesWarnings())
+            .withWriteId(start.hasWriteId() ? start.getWriteId() : null);
     return new QueryContext(
             plain.queryId(),
             start.hasParameterRows()

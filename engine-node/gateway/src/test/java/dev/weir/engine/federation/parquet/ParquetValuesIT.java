@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.storage.s3.TestingForeignBucket;
@@ -77,8 +76,7 @@ class ParquetValuesIT {
         .asString()
         .contains("column ts of legacy.main.t");
     assertThat(lake.node.run("SELECT half FROM legacy.main.t").status().warnings()).isEmpty();
-    QueryRequest flight =
-        TestingEngine.request("FROM legacy.main.t").withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL));
+    QueryRequest flight = TestingEngine.request("FROM legacy.main.t").withReceivesWarnings(false);
     assertThatThrownBy(() -> lake.node.run(flight)).hasMessageContaining("column ts of");
     for (String prefix : new String[] {"SELECT half", "EXPLAIN SELECT ts", "DESCRIBE SELECT ts"}) {
       assertThat(lake.node.run(flight.withSql(prefix + " FROM legacy.main.t")).status().error())

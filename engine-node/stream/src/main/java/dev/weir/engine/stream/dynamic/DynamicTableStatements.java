@@ -302,6 +302,7 @@ final class DynamicTableStatements {
     QueryRequest request = context.request();
     QueryRequest permanent =
         QueryRequest.of(request.caller().withSession(null), request.sql(), request.origin())
+            .withReceivesWarnings(request.receivesWarnings())
             .withDefaultNamespace(request.defaultNamespace())
             .withCluster(request.cluster())
             .withoutCache()

@@ -116,6 +116,7 @@ final class RefreshGraph {
       DynamicTableDefinition definition, Caller author, String sql, QueryContext parent) {
     QueryRequest request =
         QueryRequest.of(author, sql, parent.origin())
+            .withReceivesWarnings(parent.deliversWarnings())
             .withDefaultNamespace(definition.query().defaultNamespace())
             .withCluster(definition.schedule().cluster())
             .withoutCache()

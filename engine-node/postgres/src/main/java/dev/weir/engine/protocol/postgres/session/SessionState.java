@@ -166,7 +166,8 @@ public final class SessionState implements PgSession {
         timeZone(),
         false,
         null,
-        dialect());
+        dialect(),
+        /* receivesWarnings= */ true);
   }
 
   @Override
