@@ -113,6 +113,53 @@ class LoadCommandIT {
     assertThat(admin.rows(all.formatted("back"))).isEqualTo(admin.rows(all.formatted("sent")));
   }
 
+  @Test
+  void shouldLoadTheInstantsOfAnExportedWorkbookInAnyTimeZone() throws Exception {
+    String query =
+        "SELECT 1 AS id, TIMESTAMPTZ '2026-05-31 20:00:00+00' AS seen, '-infinity'::DATE AS since";
+    String book = temp.resolve("sightings.xlsx").toString();
+    admin.succeed("CREATE TABLE sightings (id INTEGER, seen TIMESTAMPTZ, since DATE)");
+
+    assertThat(run("sql", "--export", book, query).code()).isZero();
+    Run loaded = run("load", "sightings", book, "--time-zone", "Asia/Tokyo");
+
+    assertThat(loaded.code()).as(loaded.err()).isZero();
+    assertThat(admin.rows("SELECT seen, since::VARCHAR FROM sightings"))
+        .isEqualTo(admin.rows("SELECT seen, since::VARCHAR FROM (" + query + ")"));
+  }
+
+  @Test
+  void shouldReplaceATableBySeveralFilesAndAppendJsonLines() throws Exception {
+    String first = Files.writeString(temp.resolve("1.csv"), "id,kg\n1,10\n2,20\n").toString();
+    String second = Files.writeString(temp.resolve("2.csv"), "kg,id\n2.5,3\n").toString();
+    Path lines = Files.writeString(temp.resolve("3.jsonl"), "{\"kg\":null,\"id\":4}\n");
+
+    Run loaded =
+        run(
+            "load",
+            "weeks",
+            first,
+            second,
+            "--primary-key=id",
+            "--if-exists=replace",
+            "--load-id=w");
+    run("load", "weeks", lines.toString());
+
+    assertThat(loaded.out()).as(loaded.err()).contains("2 files: 3 rows");
+    assertThat(admin.rows("SELECT count(*), sum(kg) FROM weeks")).hasToString("[[4,32.5]]");
+  }
+
+  @Test
+  void shouldRollBackTheTransactionThatAScriptLeavesOpen() throws Exception {
+    admin.succeed("CREATE TABLE unfinished AS SELECT 1 AS id");
+
+    Run script = run("sql", "BEGIN; DELETE FROM unfinished");
+
+    assertThat(script.code()).isOne();
+    assertThat(script.err()).contains("The open transaction was rolled back.");
+    assertThat(admin.rows("FROM unfinished")).hasSize(1);
+  }
+
   private static String rows(Random random) {
     List<String> rows = new ArrayList<>();
     for (int id = 1; id <= ROWS; id++) {

@@ -225,6 +225,102 @@ class ManagedObjectsIT {
     assertThat(admin.delete("/api/v1/notebooks/rescued").headers().allValues("Warning")).isEmpty();
   }
 
+  @Test
+  void shouldKeepRowsAndPoliciesWhenAResourceIsRenamedOrDuplicated() {
+    String role =
+        "roleName: renamed, grants: [{object: default.renamed, privileges: [Select], rowFilter: '%s'}]";
+    apply("Table", "renamed-old", COLUMNS + ", tableName: renamed", "AsSpecified");
+    apply("WarehouseRole", "renamed-old", role.formatted("id = 1"), "AsSpecified");
+    admin.succeed("INSERT INTO renamed VALUES (1), (2), (3)");
+    JsonNode policy = get("roles/renamed");
+
+    apply("Table", "renamed-new", COLUMNS + ", tableName: renamed", "AlreadyOwned");
+    apply("Table", "renamed-copy", COLUMNS + ", tableName: renamed", "default/renamed-old");
+    apply("WarehouseRole", "renamed-new", role.formatted("id = 1"), "AlreadyOwned");
+    apply("WarehouseRole", "renamed-copy", role.formatted("true"), "default/renamed-old");
+    for (String kind : List.of("Table", "WarehouseRole")) {
+      delete(kind, "renamed-copy");
+      delete(kind, "renamed-old");
+      await(kind, "renamed-new", "AsSpecified");
+    }
+
+    assertThat(admin.rows("SELECT count(*) FROM renamed")).hasToString("[[3]]");
+    assertThat(get("roles/renamed")).as("the role and its version").isEqualTo(policy);
+  }
+
+  @Test
+  void shouldRecoverADashboardAndATableAfterManualChangesAndAPrune() {
+    String dashboard = "title: Declared, charts: [{name: one, type: Table, sql: SELECT 1}]";
+    apply("Dashboard", "mended", dashboard, "AsSpecified");
+    apply("Table", "mended", COLUMNS, "AsSpecified");
+    apply("WarehouseRole", "mended", "members: []", "AsSpecified");
+    admin.succeed("INSERT INTO mended VALUES (1)");
+    put("favourites/dashboard/mended", "application/json", "");
+
+    ObjectNode edited = (ObjectNode) get("dashboards/mended").path("resource");
+    edited.withObject("/spec").put("title", "By hand").put("visibility", "Private");
+    put("dashboards/mended", "application/json", edited.toString());
+    for (String sql : List.of("GRANT SELECT ON mended TO ROLE mended", "DROP TABLE mended")) {
+      assertThat(admin.succeed(sql).path("warnings").toString()).contains("default/mended");
+    }
+
+    TestingAccess.await(
+        "the reverts",
+        () ->
+            get("dashboards/mended").at("/resource/spec/title").asText().equals("Declared")
+                && get("roles/mended").path("grants").isEmpty());
+    await("Table", "mended", "TableMissing");
+    admin.succeed("UNDROP TABLE mended");
+    apply("Table", "mended", COLUMNS, "AsSpecified");
+    JsonNode versions = get("dashboards/mended/versions");
+
+    delete("Dashboard", "mended");
+    delete("Table", "mended");
+    assertThat(admin.get("/api/v1/dashboards/mended").statusCode()).isEqualTo(404);
+    assertThat(admin.rows("SHOW DROPPED TABLES LIKE 'mended'")).hasSize(1);
+    apply("Dashboard", "mended", dashboard, "AsSpecified");
+    apply("Table", "mended", COLUMNS, "AsSpecified");
+
+    assertThat(get("dashboards/mended/versions")).hasSize(3).isEqualTo(versions);
+    assertThat(get("dashboards/mended").path("favourite").asBoolean()).isTrue();
+    assertThat(admin.rows("FROM mended")).hasToString("[[1]]");
+  }
+
+  @Test
+  void shouldReportAClosedTableAndAnExhaustedBudgetInTheStatusOfARole() {
+    String masked =
+        "grants: [{object: default.patients, privileges: [Select], columnMasks: {tel: 'NULL'}}]";
+    admin.succeed("CREATE TABLE patients AS SELECT 'a' AS tel");
+    apply("WarehouseRole", "nurses", masked + ", budget: {podHours: 0}", "BudgetAlert");
+
+    admin.succeed("CREATE OR REPLACE TABLE patients AS SELECT tel AS phone FROM patients");
+    await("WarehouseRole", "nurses", "TableClosed");
+    apply("WarehouseRole", "nurses", masked.replace("tel", "phone"), "AsSpecified");
+
+    assertThat(admin.get("/api/v1/budgets/nurses").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldPassEveryKafkaSettingToTheStream() {
+    admin.succeed("CREATE TABLE topic_orders (id BIGINT PRIMARY KEY)");
+
+    apply(
+        "Stream",
+        "topic-orders",
+        """
+        suspend: true, kafka: {bootstrapServers: ['localhost:9093'], topic: orders,
+          table: default.topic_orders, format: Debezium, unknownFields: Ignore,
+          maxRejectedPercent: 10, repaired: first-repair,
+          schemaRegistry: {url: 'https://localhost/registry'},
+          sasl: {mechanism: OAUTHBEARER, secretRef: {name: topic-reader},
+            oauth: {tokenUrl: 'https://localhost/token', extensions: {logicalCluster: shop}}}}""",
+        "SuspendedByUser");
+
+    assertThat(admin.rows("SHOW STREAMS LIKE 'topic-orders'").toString())
+        .contains("localhost/registry", "localhost/token", "logicalCluster", "OAUTHBEARER")
+        .contains("Ignore", "maxRejectedPercent", "first-repair");
+  }
+
   private void apply(String kind, String name, String spec, String expected) {
     send(kind, name, "warehouseRef: {name: local}, " + spec);
     applied.add("/api/v1/resources/" + kind + "/" + name);

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,20 @@ class MetricsIT {
       assertThat(admin.get(path + invalid).statusCode()).isEqualTo(404);
     }
     admin.succeed("DROP DYNAMIC TABLE takeover");
+  }
+
+  @Test
+  void shouldReportTheRunsOfBackgroundTasks() {
+    TestingApi anonymous = new TestingApi(base, null);
+    String series = "weir_task_last_success_timestamp_seconds{task=\"audit-writer\"";
+    Supplier<List<String>> lastRun =
+        () -> anonymous.get("/metrics").body().lines().filter(s -> s.startsWith(series)).toList();
+    List<String> before = lastRun.get();
+
+    TestingAccess.await("the next run", () -> !lastRun.get().equals(before));
+
+    assertThat(anonymous.get("/metrics").body())
+        .contains("weir_task_failures_total{task=\"audit-writer\"");
   }
 
   private static Set<String> labels(String metrics) {

@@ -13,8 +13,15 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import org.apache.arrow.driver.jdbc.ArrowFlightJdbcDriver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,6 +81,33 @@ class ModelSqlIT {
 
   private HttpResponse<String> post(TestingApi api, String path, String body) {
     return api.post(access.named(path), access.named(body).replace('`', '"'));
+  }
+
+  @Test
+  void shouldPrepareAQueryOnEachDriver() throws SQLException {
+    setUp("prepared");
+    access.put(admin, "Model", "#", MODEL);
+    String token = node.adminToken();
+    String postgres = "jdbc:%s?user=admin&password=%s".formatted(node.postgresUrl(), token);
+    String flight =
+        "jdbc:arrow-flight-sql://127.0.0.1:%d?useEncryption=false&token=%s"
+            .formatted(node.flightPort(), token);
+
+    assertOrdersOfOhio(new org.postgresql.Driver(), postgres.replace("/postgres?", "/weir?"));
+    assertOrdersOfOhio(new ArrowFlightJdbcDriver(), flight);
+  }
+
+  private void assertOrdersOfOhio(Driver driver, String url) throws SQLException {
+    String sql = access.named("SELECT MEASURE(orders) FROM MODEL('#') WHERE customer.state = ?");
+    try (Connection connection = driver.connect(url, new Properties());
+        PreparedStatement query = connection.prepareStatement(sql)) {
+      assertThat(query.getMetaData().getColumnLabel(1)).isEqualTo("orders");
+      query.setString(1, "OH");
+      try (ResultSet rows = query.executeQuery()) {
+        assertThat(rows.next()).isTrue();
+        assertThat(rows.getInt(1)).isEqualTo(18);
+      }
+    }
   }
 
   private void restrictUser() {

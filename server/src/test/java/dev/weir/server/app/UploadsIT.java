@@ -3,6 +3,7 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.load.upload.UploadDirectory;
@@ -172,6 +173,29 @@ class UploadsIT {
       assertThat(rest).contains("BAD_INPUT_FILE", "Split it");
     }
     TestingUploads.awaitNone(node);
+  }
+
+  @Test
+  void shouldLoadAFileWithinATransaction() {
+    admin.succeed("CREATE TABLE staged_upload (id BIGINT)");
+    ObjectNode request = TestingApi.JSON.createObjectNode().put("session", "staged-upload");
+    String transaction = run(request.put("sql", "BEGIN")).at("/0/0").asText();
+    request.put("transaction", transaction);
+
+    String target = "default.staged_upload?format=csv&session=staged-upload&transaction=";
+    upload(admin, target + transaction, "id\n7\n");
+
+    assertThat(admin.rows("FROM staged_upload")).isEmpty();
+    assertThat(run(request.put("sql", "FROM staged_upload"))).hasToString("[[7]]");
+    run(request.put("sql", "COMMIT"));
+    assertThat(admin.rows("FROM staged_upload")).hasToString("[[7]]");
+  }
+
+  private JsonNode run(ObjectNode request) {
+    String id =
+        TestingApi.json(admin.post("/api/v1/queries", request.toString())).path("id").asText();
+    admin.await(id);
+    return TestingAccess.ok(admin.get("/api/v1/queries/" + id + "/rows")).path("rows");
   }
 
   private static HttpResponse<String> send(TestingApi user, String target, String file) {

@@ -70,6 +70,26 @@ class DynamicTableIT {
     warehouse.close();
   }
 
+  @Test
+  void shouldRetainItsRowsWhileAnUpstreamTableFails() throws Exception {
+    gateway.run("CREATE TABLE clicks AS SELECT '1' AS page");
+    create("clicks_typed", "SELECT page::INT AS page FROM clicks");
+    gateway.run(
+        "CREATE DYNAMIC TABLE clicks_total TARGET_LAG = '1s' AS SELECT count(*) AS n FROM clicks_typed",
+        "INSERT INTO clicks VALUES ('home')");
+
+    try (AutoCloseable scheduler = gateway.startScheduler()) {
+      awaitShown("clicks_total", "UPSTREAM_FAILED");
+    }
+    assertThat(other.rows("FROM clicks_total")).isEqualTo("[[1]]");
+
+    gateway.run(
+        "UPDATE clicks SET page = '2' WHERE page = 'home'",
+        "ALTER DYNAMIC TABLE clicks_total REFRESH");
+    assertThat(other.rows("FROM clicks_total")).isEqualTo("[[2]]");
+    gateway.run("DROP DYNAMIC TABLE clicks_total", "DROP DYNAMIC TABLE clicks_typed");
+  }
+
   private void create(String table, String query) {
     gateway.run("CREATE OR REPLACE DYNAMIC TABLE " + table + " TARGET_LAG = '1 day' AS " + query);
   }

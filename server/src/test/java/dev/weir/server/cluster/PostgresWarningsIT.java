@@ -266,6 +266,14 @@ class PostgresWarningsIT {
     assertThat(run(postgres, "SELECT count(r), max(n)::text FROM samples")).endsWith("3|1234567.1");
   }
 
+  @Test
+  void shouldRefuseAViewWhoseReadersWouldMissAWarning() {
+    assertThatThrownBy(
+            () ->
+                run(postgres, "CREATE VIEW scales AS SELECT scale(i / 4.0) FROM (SELECT 1 AS i) t"))
+        .hasMessageContainingAll("would get no warning", "min_scale");
+  }
+
   private static String insertAll(String column, Object... values) throws SQLException {
     try (PreparedStatement insert =
         postgres.prepareStatement("INSERT INTO samples (" + column + ") VALUES (?)")) {
