@@ -4,29 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.testing.TestingSchedule;
-import dev.weir.storage.s3.TestingS3Server;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The acceptance step for the Backup resource, with a bucket for each kind of target. */
+/** The acceptance step for the Backup resource with a bucket. */
 final class BackupResources {
   private static final String BUCKET = "backups";
   private static final String SECRET = "backup-s3";
 
   private BackupResources() {}
-
-  /** Backs up standalone mode to an S3 server in this JVM. */
-  static void checkInStandaloneMode(AcceptanceSuite suite) throws Exception {
-    try (TestingS3Server s3 = TestingS3Server.start()) {
-      String endpoint = s3.createBucket(BUCKET, "").endpoint();
-      Path secret = Files.createDirectories(suite.folder.resolve("home/.weir/secrets/" + SECRET));
-      Files.writeString(secret.resolve("accessKey"), TestingS3Server.ACCESS_KEY);
-      Files.writeString(secret.resolve("secretKey"), TestingS3Server.SECRET_KEY);
-      check(suite, endpoint);
-    }
-  }
 
   /** Backs up pods to a second bucket of the managed object store. */
   static void checkOnPods(AcceptanceSuite suite, PodTarget pods) throws Exception {

@@ -1,15 +1,12 @@
 package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.operator.runtime.Eventually;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,27 +20,9 @@ final class ClusterWrites {
 
   private ClusterWrites() {}
 
-  static void applyTheMemoryLimit(AcceptanceSuite suite) throws Exception {
-    String create =
-        "CREATE OR REPLACE TABLE listed AS SELECT len(list(range)) AS n FROM range(4000000)";
-    Path file = suite.resource("limited.yaml");
-    suite.target.apply(
-        Files.writeString(
-            file,
-            Files.readString(file).replace("resultRowsMax:", "memory: 16Mi, resultRowsMax:")));
-
-    Eventually.holds(
-        () ->
-            assertThatThrownBy(() -> suite.cli("sql", "--cluster", CLUSTER, create))
-                .hasMessageContaining("spec.limits.memory of ComputeCluster limited"));
-
-    suite.admin.sql(create);
-    assertThat(suite.admin.sql("FROM listed")).hasToString("[[4000000]]");
-  }
-
   static void resumeASuspendedCluster(AcceptanceSuite suite, PodTarget pods) throws Exception {
     // The limits change first, so that they have reached the gateway when the pod is gone.
-    patch(pods, "{\"replicas\":0,\"limits\":{\"memory\":null,\"statementTimeout\":\"9m\"}}");
+    patch(pods, "{\"replicas\":0,\"limits\":{\"statementTimeout\":\"9m\"}}");
     pods.stack().await(all -> all.stream().noneMatch(ClusterWrites::isOfCluster), "compute");
     patch(
         pods,

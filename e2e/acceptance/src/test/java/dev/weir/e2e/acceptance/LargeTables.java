@@ -15,12 +15,7 @@ final class LargeTables {
 
   private LargeTables() {}
 
-  /**
-   * Scans the table.
-   *
-   * @param streamed false if the files are local, and are therefore read in place
-   */
-  static void scan(AcceptanceRestClient admin, boolean streamed) throws Exception {
+  static void scan(AcceptanceRestClient admin) throws Exception {
     // Small row groups fit in the cache even while it has shrunk on a nearly full disk.
     admin.sql("CREATE TABLE samples WITH (row_group_rows = 16384) AS FROM " + ROWS);
 
@@ -30,7 +25,7 @@ final class LargeTables {
     assertThat(admin.rows(all)).isEqualTo(admin.sql(CHECKSUM + ROWS));
     assertThat(admin.rows(first)).hasSize(1);
     JsonNode stats = admin.stats(all);
-    assertThat(stats.path("filesStreamed").asLong() > 0).as("%s", stats).isEqualTo(streamed);
+    assertThat(stats.path("filesStreamed").asLong()).as("%s", stats).isPositive();
     assertThat(admin.stats(first).path("rowsRead").asLong())
         .isLessThan(stats.path("rowsRead").asLong() / 4);
     admin.sql("DROP TABLE samples");

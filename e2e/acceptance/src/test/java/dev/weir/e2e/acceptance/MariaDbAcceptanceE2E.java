@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the acceptance suite on real pods whose metadata DB is an external MariaDB server. */
 @Tag("long")
-class MariaDbAcceptanceE2E extends AcceptanceSuite implements ArchiveSteps {
+class MariaDbAcceptanceE2E extends PodSuite {
   private static final String NAME = "mariadb";
   private static final String IMAGE = "weir.dev/e2e/mariadb:1";
   private static final String DATABASE =
@@ -29,11 +29,9 @@ class MariaDbAcceptanceE2E extends AcceptanceSuite implements ArchiveSteps {
             secretRef: { name: mariadb }
       """;
 
-  private PodTarget pods;
-
   @Override
   AcceptanceTarget start(Path temporary) throws IOException {
-    pods = new PodTarget(temporary);
+    super.start(temporary);
     deleteRetainedObjects();
     OperatedCluster operated = OperatedCluster.shared();
     KubernetesClient client = operated.client();

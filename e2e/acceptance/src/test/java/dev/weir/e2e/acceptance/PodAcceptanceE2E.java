@@ -3,9 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.operator.runtime.Eventually;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.FutureTask;
@@ -17,17 +15,9 @@ import org.junit.jupiter.api.Test;
  * Runs the acceptance suite on real pods with a worker, Redis and PostgreSQL, followed by
  * cluster-specific fault injection.
  */
-class PodAcceptanceE2E extends AcceptanceSuite {
+class PodAcceptanceE2E extends PodSuite {
   private static final List<String> COMPONENTS =
       List.of("database", "redis", "storage", "gateway", "compute", "meta", "worker", "web");
-
-  private PodTarget pods;
-
-  @Override
-  AcceptanceTarget start(Path temporary) throws IOException {
-    pods = new PodTarget(temporary);
-    return pods;
-  }
 
   @Test
   @Order(330)
@@ -36,6 +26,7 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   }
 
   @Test
+  @Tag("long") // ArchiveIntegrationsIT runs it on the archive
   @Order(331)
   void shouldBackUpToAnAzureContainer() throws Exception {
     AzureContainers.backUpOnPods(this, pods);

@@ -50,11 +50,7 @@ final class ReplicatedSchemas {
                         .asText())
                 .isEqualTo("club_db.club.users"));
 
-    if (suite.target instanceof PodTarget pods) {
-      pods.kubectl().and("delete", "stream", "club").run("delete the Stream");
-    } else {
-      admin.call("DELETE", "/api/v1/resources/Stream/club", null);
-    }
+    admin.call("DELETE", "/api/v1/resources/Stream/club", null);
     Eventually.holds(() -> assertThat(admin.sql("SHOW STREAMS LIKE 'club'")).isEmpty());
     admin.sql("DELETE FROM club_copy.members");
     admin.sql("DROP NAMESPACE club_copy CASCADE");

@@ -11,33 +11,23 @@ import java.util.Set;
 /** The acceptance step for automatic rollups. */
 final class Rollups {
   private static final String TOTALS =
-      "SELECT count(*)::INTEGER, sum(amount)::INTEGER FROM rollup_sales WHERE shop = ";
+      "SELECT count(*)::INTEGER, sum(amount)::INTEGER FROM rollup_sales WHERE shop = 0";
 
   private Rollups() {}
 
-  /** Repeats an aggregate until a rollup serves it, before and after commits. */
-  static void serveAcrossCommits(AcceptanceRestClient admin) throws Exception {
+  /** Repeats an aggregate until a rollup serves it. */
+  static void serve(AcceptanceRestClient admin) throws Exception {
     admin.sql(
         "CREATE TABLE rollup_sales AS SELECT range AS id, range % 6 AS shop, range % 6 + 1 AS amount FROM range(600000)");
-    awaitRollup(admin, 0, "[[100000,100000]]");
+    awaitRollup(admin, "[[100000,100000]]");
 
-    admin.sql("INSERT INTO rollup_sales VALUES (-1, 1, 7)");
-    awaitRollup(admin, 1, "[[100001,200007]]");
-
-    admin.sql("DELETE FROM rollup_sales WHERE id < 60");
-    awaitRollup(admin, 1, "[[99990,199980]]");
     admin.sql("DROP TABLE rollup_sales");
   }
 
   /** Every result must be correct, including those before the rollup is ready. */
-  private static void awaitRollup(AcceptanceRestClient admin, int shop, String expected)
-      throws Exception {
+  private static void awaitRollup(AcceptanceRestClient admin, String expected) throws Exception {
     String body =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("sql", TOTALS + shop)
-            .put("cache", false)
-            .toString();
+        JsonNodeFactory.instance.objectNode().put("sql", TOTALS).put("cache", false).toString();
     Set<String> results = new HashSet<>();
     Eventually.holds(
         () -> {

@@ -27,13 +27,15 @@ final class SuppliedDrivers {
 
   private SuppliedDrivers() {}
 
-  /** Reads the table {@code items} of a PostgreSQL server. Compute nodes must be running. */
-  static void query(AcceptanceSuite suite, String host, int port) throws Exception {
+  /** Reads a table of the foreign PostgreSQL server. Compute nodes must be running. */
+  static void query(AcceptanceSuite suite) throws Exception {
+    ForeignSystems foreign = suite.target.foreignSystems();
+    foreign.runInPostgres("CREATE TABLE items AS SELECT 7 AS id");
     String request =
         """
         {"settings": {"type": "Jdbc", "jdbcUrl": "jdbc:postgresql://%s:%d/postgres",
          "driverClass": "%s", "requireTls": false}, "username": "%s", "password": "%s"}"""
-            .formatted(host, port, DRIVER, USER, PASSWORD);
+            .formatted(foreign.host(), foreign.postgres().remote(), DRIVER, USER, PASSWORD);
     assertThat(suite.admin.send("PUT", PATH, request).body())
         .asString(StandardCharsets.UTF_8)
         .contains("is not installed");

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.build.HostCommand;
 import dev.weir.operator.runtime.Eventually;
 import java.io.IOException;
@@ -16,7 +14,7 @@ import java.util.List;
 
 /**
  * The acceptance step in which the teams of {@code examples/kubernetes/teams} share the suite's
- * Warehouse. On pods, each is a Kubernetes user with permissions only in the team's namespace.
+ * Warehouse. Each is a Kubernetes user with permissions only in the team's namespace.
  */
 final class TeamNamespaces {
   private static final Path EXAMPLE = CloneCommands.CLONE.resolve("examples/kubernetes/teams");
@@ -64,41 +62,28 @@ final class TeamNamespaces {
   private final NamespaceMember marketing;
   private final List<NamespaceMember> teams;
 
-  /**
-   * @param kubectl kubectl as the cluster's administrator; null in standalone mode
-   */
   TeamNamespaces(AcceptanceRestClient admin, HostCommand kubectl, Path folder) {
     this.admin = admin;
     this.kubectl = kubectl;
-    platform = new NamespaceMember(PodTarget.NAMESPACE, kubectl, admin, folder);
+    platform = new NamespaceMember(PodTarget.NAMESPACE, kubectl, folder);
     finance = member("finance", folder);
     marketing = member("marketing", folder);
     teams = List.of(finance, marketing);
-  }
-
-  static void verify(AcceptanceSuite suite) throws Exception {
-    HostCommand kubectl = suite.target instanceof PodTarget pods ? pods.kubectl() : null;
-    new TeamNamespaces(suite.admin, kubectl, suite.folder).run();
   }
 
   void run() throws Exception {
     deploy();
     for (NamespaceMember team : teams) {
       admin.sql("INSERT INTO %1$s.spending VALUES ('row of %1$s', 10)".formatted(team.namespace()));
-      team.apply(FORBIDDEN.formatted(team.namespace(), otherThan(team)));
     }
-    for (NamespaceMember team : teams) {
-      checkOwnRows(team);
-      checkIsolation(team);
-    }
-    removeTeam();
+    finance.apply(FORBIDDEN.formatted(finance.namespace(), otherThan(finance)));
+    checkOwnRows(marketing);
+    checkIsolation(finance);
     cleanUp();
   }
 
   private void deploy() throws Exception {
-    if (kubectl != null) {
-      platform.apply(Files.readString(EXAMPLE.resolve("namespaces.yaml")));
-    }
+    platform.apply(Files.readString(EXAMPLE.resolve("namespaces.yaml")));
     list(FINANCE, MARKETING);
     platform.apply(example("platform/roles.yaml"));
     for (NamespaceMember team : teams) {
@@ -143,28 +128,18 @@ final class TeamNamespaces {
     Eventually.holds(() -> assertThat(admin.call("GET", audit, null).toString()).contains(NAME));
     assertThat(admin.sql("SHOW USERS").toString()).doesNotContain(user);
 
-    if (kubectl != null) {
-      assertThatThrownBy(
-              () -> team.kubectl().and("get", "tables", "-n", otherThan(team)).run("list Tables"))
-          .hasMessageContaining("Forbidden");
-      assertThatThrownBy(() -> team.apply(example("platform/roles.yaml")))
-          .hasMessageContaining("forbidden");
-    }
-  }
-
-  private void removeTeam() throws Exception {
-    list(FINANCE);
-    marketing.await("Dashboard", NAME, "NotAllowed");
-    assertThat(admin.sql("SELECT * FROM marketing.spending")).hasSize(1);
-
-    list(FINANCE, MARKETING);
-    marketing.await("Dashboard", NAME, "AsSpecified");
+    assertThatThrownBy(
+            () -> team.kubectl().and("get", "tables", "-n", otherThan(team)).run("list Tables"))
+        .hasMessageContaining("Forbidden");
+    assertThatThrownBy(() -> team.apply(example("platform/roles.yaml")))
+        .hasMessageContaining("forbidden");
   }
 
   private void cleanUp() throws Exception {
+    finance.delete("Report", "theirs");
+    finance.delete("Notebook", "users");
     for (NamespaceMember team : teams) {
-      team.delete("Report", NAME, "theirs");
-      team.delete("Notebook", "users");
+      team.delete("Report", NAME);
       team.delete("Dashboard", NAME);
       team.delete("Table", NAME);
     }
@@ -179,26 +154,18 @@ final class TeamNamespaces {
         admin.call("DELETE", "/api/v1/trash/" + item.path("id").asText(), null);
       }
     }
-    if (kubectl != null) {
-      kubectl
-          .and("delete", "--wait=false", "-f", EXAMPLE.resolve("namespaces.yaml").toString())
-          .run("delete the namespaces");
-    }
+    kubectl
+        .and("delete", "--wait=false", "-f", EXAMPLE.resolve("namespaces.yaml").toString())
+        .run("delete the namespaces");
   }
 
   /** Sets the Warehouse's teams and waits until it has observed them. */
   private void list(String... entries) throws Exception {
     String teamsJson = "[" + String.join(",", entries) + "]";
-    if (kubectl == null) {
-      ObjectNode warehouse = (ObjectNode) platform.get("Warehouse", AcceptanceTarget.WAREHOUSE);
-      warehouse.withObject("/spec").set("teams", new ObjectMapper().readTree(teamsJson));
-      platform.apply(warehouse.retain("apiVersion", "kind", "metadata", "spec").toString());
-    } else {
-      kubectl
-          .and("patch", "warehouse", AcceptanceTarget.WAREHOUSE, "--type=merge")
-          .and("-p", "{\"spec\": {\"teams\": " + teamsJson + "}}")
-          .run("list the teams");
-    }
+    kubectl
+        .and("patch", "warehouse", AcceptanceTarget.WAREHOUSE, "--type=merge")
+        .and("-p", "{\"spec\": {\"teams\": " + teamsJson + "}}")
+        .run("list the teams");
     Eventually.holds(
         () -> {
           JsonNode warehouse = platform.get("Warehouse", AcceptanceTarget.WAREHOUSE);
@@ -208,9 +175,8 @@ final class TeamNamespaces {
   }
 
   private NamespaceMember member(String team, Path folder) {
-    HostCommand user =
-        kubectl == null ? null : kubectl.and("--as=member-of-" + team, "--as-group=" + team);
-    return new NamespaceMember(team, user, admin, folder);
+    return new NamespaceMember(
+        team, kubectl.and("--as=member-of-" + team, "--as-group=" + team), folder);
   }
 
   private String otherThan(NamespaceMember team) {

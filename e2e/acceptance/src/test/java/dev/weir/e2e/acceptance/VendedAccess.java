@@ -15,31 +15,25 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 
-/** The acceptance step for credential vending. The pods' MinIO has STS; a directory has none. */
+/** The acceptance step for credential vending, with the STS of the pods' MinIO. */
 final class VendedAccess {
   private static final String TABLES = "/iceberg/v1/namespaces/default/tables/";
 
   private VendedAccess() {}
 
-  static void verify(AcceptanceSuite suite, String adminToken) throws Exception {
+  static void verify(AcceptanceSuite suite, PodTarget pods) throws Exception {
     suite.admin.sql("CREATE TABLE vended (id INT)");
     suite.admin.sql("CREATE TABLE unvended (id INT)");
     try (AcceptanceRestClient catalog =
-        AcceptanceRestClient.at(suite.target.catalog(), adminToken)) {
+        AcceptanceRestClient.at(suite.target.catalog(), suite.adminToken)) {
       String endpoints =
           catalog.call("GET", "/iceberg/v1/config", null).path("endpoints").toString();
-      if (suite.target instanceof PodTarget pods) {
-        assertThat(endpoints).contains("/credentials");
-        readOneTable(pods, catalog);
-        Eventually.holds(
-            () ->
-                assertThat(suite.admin.call("GET", "/api/v1/audit", null).toString())
-                    .contains("Table default.vended (read and write)"));
-      } else {
-        assertThat(endpoints).contains("/tables").doesNotContain("/credentials");
-        assertThat(catalog.send("GET", TABLES + "vended/credentials", null).statusCode())
-            .isEqualTo(406);
-      }
+      assertThat(endpoints).contains("/credentials");
+      readOneTable(pods, catalog);
+      Eventually.holds(
+          () ->
+              assertThat(suite.admin.call("GET", "/api/v1/audit", null).toString())
+                  .contains("Table default.vended (read and write)"));
     }
   }
 
