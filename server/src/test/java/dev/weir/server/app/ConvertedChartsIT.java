@@ -33,6 +33,7 @@ import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
+import dev.weir.report.rows.ReportView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -324,11 +325,10 @@ class ConvertedChartsIT {
                 source.charts(
                     ADMIN,
                     dashboard("", "measures: [{aggregate: Count}]", twice),
-                    filters,
-                    List.of(),
-                    null,
-                    null,
-                    now),
+                    new ChartDataRequest(
+                        filters, now.toInstant().toString(), null, null, List.of(), null, true),
+                    ReportView.Output.RENDERED,
+                    null),
                 now);
 
     assertThat(report.charts().get("structured").error()).endsWith("origin or dest?");
@@ -347,11 +347,10 @@ class ConvertedChartsIT {
             .charts(
                 ADMIN,
                 dashboard("", "measures: [{aggregate: Count}]", bins),
-                Map.of(),
-                List.of(),
-                null,
-                null,
-                ZonedDateTime.now(ZoneOffset.UTC))
+                new ChartDataRequest(
+                    Map.of(), "2026-01-01T00:00:00Z", null, null, List.of(), null, true),
+                ReportView.Output.RENDERED,
+                null)
             .spec();
 
     assertThat(spec.at("/charts/5/tracedColumns"))

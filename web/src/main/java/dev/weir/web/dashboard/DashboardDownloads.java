@@ -30,13 +30,13 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportView;
 import dev.weir.report.rows.ResultRows;
 import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ public final class DashboardDownloads {
         name,
         chart.title(),
         prepared,
-        request,
+        rowsMax(request),
         format,
         ChartRunner.columnNames(prepared, chart),
         view);
@@ -113,32 +113,35 @@ public final class DashboardDownloads {
         name,
         dashboard.chart(name).title(),
         prepared,
-        drill.view(),
+        rowsMax(drill.view()),
         format,
         GuestColumns.UNCHANGED,
         view);
+  }
+
+  private static @Nullable Integer rowsMax(@Nullable ChartDataRequest request) {
+    return request == null ? null : request.rowsMax();
   }
 
   Document write(
       String name,
       @Nullable String title,
       PreparedChart prepared,
-      @Nullable ChartDataRequest request,
+      @Nullable Integer rowsMax,
       ReportFormat format) {
-    return write(name, title, prepared, request, format, GuestColumns.UNCHANGED, null);
+    return write(name, title, prepared, rowsMax, format, GuestColumns.UNCHANGED, null);
   }
 
   private Document write(
       String name,
       @Nullable String title,
       PreparedChart prepared,
-      @Nullable ChartDataRequest request,
+      @Nullable Integer rowsMax,
       ReportFormat format,
       GuestColumns names,
       @Nullable DashboardView view) {
     QueryRequest limited = prepared.request();
-    QueryRequest query =
-        request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
+    QueryRequest query = rowsMax == null ? limited.withRowsMax(0) : limited;
     QueryHandle result =
         GuestDisclosure.guard(
             query.caller(),
@@ -194,11 +197,9 @@ public final class DashboardDownloads {
             .charts(
                 caller,
                 library.load(caller, slug).parsed(),
-                Objects.requireNonNullElse(view.filters(), Map.of()),
-                Objects.requireNonNullElse(view.crossFilters(), List.of()),
-                view.grain(),
-                view.locale(),
-                asOf);
+                view.toChartRequest(asOf.toInstant()),
+                ReportView.Output.RENDERED,
+                view.locale());
     try {
       return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
     } catch (InterruptedException e) {

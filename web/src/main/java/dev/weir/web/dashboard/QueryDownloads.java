@@ -1,6 +1,5 @@
 package dev.weir.web.dashboard;
 
-import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.content.query.ResultOptions;
 import dev.weir.contracts.error.ErrorCode;
@@ -43,8 +42,12 @@ public final class QueryDownloads {
     }
     PreparedChart prepared =
         queries.prepareAny(caller, request, ResultOptions.forFile(request.markIncomplete()));
-    ChartDataRequest limit = new ChartDataRequest(null, null, null, request.rowsMax(), null);
+
     return files.write(
-        "chart", title == null || title.isBlank() ? null : title, prepared, limit, format);
+        "chart",
+        title == null || title.isBlank() ? null : title,
+        prepared,
+        request.rowsMax(),
+        format);
   }
 }

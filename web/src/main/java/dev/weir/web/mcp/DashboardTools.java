@@ -3,6 +3,7 @@ package dev.weir.web.mcp;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.ErrorCode;
@@ -17,6 +18,7 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
+import dev.weir.report.rows.ReportView;
 import dev.weir.web.api.dashboard.DashboardResponse;
 import dev.weir.web.dashboard.Dashboards;
 import java.time.ZoneOffset;
@@ -68,10 +70,13 @@ final class DashboardTools {
     }
     LoadedDashboard dashboard = stored ? load(call) : parseDraft(call);
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+    ChartDataRequest page =
+        new ChartDataRequest(
+            filters(call), now.toInstant().toString(), null, null, List.of(), null, true);
     ReportCharts charts =
         dashboards
             .reports()
-            .charts(call.caller(), dashboard, filters(call), List.of(), null, null, now);
+            .charts(call.caller(), dashboard, page, ReportView.Output.RENDERED, null);
     String chart = call.findText("chart");
     if (chart != null) {
       charts = charts.only(chart);

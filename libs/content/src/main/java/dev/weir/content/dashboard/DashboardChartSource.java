@@ -13,7 +13,6 @@ import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
-import dev.weir.crds.query.Grain;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportView;
@@ -51,49 +50,33 @@ public final class DashboardChartSource implements ChartSource {
             (name, text) ->
                 requested.put(
                     name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
-    return charts(caller, dashboard, requested, List.of(), view, asOf);
-  }
-
-  /**
-   * Returns the charts of a dashboard as its page shows them. Filters without a value use their
-   * defaults.
-   *
-   * @param grain null for the grain of each chart
-   * @param locale a BCP 47 tag; null for the default
-   */
-  public ReportCharts charts(
-      Caller caller,
-      LoadedDashboard dashboard,
-      Map<String, FilterValue> requested,
-      List<ChartMark> crossFilters,
-      @Nullable Grain grain,
-      @Nullable String locale,
-      ZonedDateTime asOf) {
-    ReportView page = new ReportView(ReportView.Output.RENDERED, Map.of(), grain, locale);
-    return charts(caller, dashboard, requested, crossFilters, page, asOf);
-  }
-
-  /**
-   * Relative dates such as {@code today} are resolved once, so that the queries, the report's
-   * filter summary and its link to the dashboard all use the same dates.
-   */
-  private ReportCharts charts(
-      Caller caller,
-      LoadedDashboard dashboard,
-      Map<String, FilterValue> requested,
-      List<ChartMark> crossFilters,
-      ReportView report,
-      ZonedDateTime asOf) {
-    EffectiveCalendar calendar = compiler.calendar(dashboard);
     ChartDataRequest request =
         new ChartDataRequest(
             requested,
             asOf.toInstant().toString(),
             null,
             null,
-            crossFilters,
-            report.grain(),
-            report.output() == ReportView.Output.RENDERED);
+            List.of(),
+            view.grain(),
+            view.output() == ReportView.Output.RENDERED);
+    return charts(caller, dashboard, request, view.output(), view.locale());
+  }
+
+  /**
+   * Returns the charts of a dashboard. Relative dates such as {@code today} are resolved once, so
+   * that the queries, the report's filter summary and its link to the dashboard all use the same
+   * dates.
+   *
+   * @param request its {@code filters}, {@code crossFilters} and {@code asOf} are not null
+   * @param locale a BCP 47 tag; null for the default
+   */
+  public ReportCharts charts(
+      Caller caller,
+      LoadedDashboard dashboard,
+      ChartDataRequest request,
+      ReportView.Output output,
+      @Nullable String locale) {
+    EffectiveCalendar calendar = compiler.calendar(dashboard);
     DashboardView view = compiler.view(caller, dashboard, request, calendar);
     Map<String, QueryRequest> queries = new LinkedHashMap<>();
     Map<String, WeirException> refusals = new LinkedHashMap<>();
@@ -106,7 +89,7 @@ public final class DashboardChartSource implements ChartSource {
       }
       PreparedChart prepared;
       try {
-        prepared = prepare(view, chart, report.output());
+        prepared = prepare(view, chart, output);
       } catch (WeirException e) {
         if (e.code() != ErrorCode.AMBIGUOUS_FILTER) {
           throw e;
@@ -135,11 +118,11 @@ public final class DashboardChartSource implements ChartSource {
     spec.set("layout", JSON.valueToTree(dashboard.spec().layout()));
     spec.set("tabs", JSON.valueToTree(dashboard.spec().tabs()));
     spec.set("calendar", JSON.valueToTree(calendar));
-    spec.set("grain", JSON.valueToTree(report.grain()));
-    spec.put("locale", report.locale());
+    spec.set("grain", JSON.valueToTree(request.grain()));
+    spec.put("locale", locale);
     return new ReportCharts(
         dashboard.spec().title(),
-        note(dashboard, view, request, report.locale()),
+        note(dashboard, view, request, locale),
         link(dashboard, view, request),
         spec,
         false,

@@ -1,10 +1,13 @@
 package dev.weir.web.api.dashboard;
 
+import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.FilterValue;
 import dev.weir.crds.query.Grain;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -22,4 +25,17 @@ public record DashboardPdfRequest(
     @Nullable String asOf,
     @Nullable List<ChartMark> crossFilters,
     @Schema(ref = "#/components/schemas/PeriodGrain") @Nullable Grain grain,
-    @Nullable String locale) {}
+    @Nullable String locale) {
+
+  /** Returns the request of each chart, with the marks that the page shows, at a fixed instant. */
+  public ChartDataRequest toChartRequest(Instant instant) {
+    return new ChartDataRequest(
+        Objects.requireNonNullElse(filters, Map.of()),
+        instant.toString(),
+        null,
+        null,
+        Objects.requireNonNullElse(crossFilters, List.of()),
+        grain,
+        true);
+  }
+}
