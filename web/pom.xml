@@ -52,10 +52,6 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
   </dependencies>
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
-    </resources>
     <plugins>
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>

@@ -163,6 +163,7 @@ public final class ComputeNodeStore {
         .setAccepting(node.getAccepting())
         .setPreloads(node.getPreloads())
         .setStandby(node.getStandby())
+        .setVersion(node.getVersion())
         .setRenewedMillis(now)
         .setExpiresMillis(expires)
         .build();
@@ -206,8 +207,12 @@ public final class ComputeNodeStore {
 
   private record Listing(List<StateView.Entry> entries, Map<String, Long> drained) {}
 
-  /** Lists a cluster's nodes that hold a valid lease, sorted by ID. */
-  public List<ComputeNode> list(String cluster) {
+  /**
+   * Lists a cluster's nodes that hold a valid lease, sorted by ID.
+   *
+   * @param version the caller's version; nodes of other versions accept no work from it
+   */
+  public List<ComputeNode> list(String cluster, String version) {
     byte[] prefix = StateKeys.computeNodes(NameValidator.check("cluster", cluster));
     Listing listing =
         log.read(
@@ -219,7 +224,7 @@ public final class ComputeNodeStore {
     return listing.entries().stream()
         .map(ComputeNodeStore::parse)
         .filter(record -> record.getExpiresMillis() > now)
-        .map(record -> message(record, listing.drained().getOrDefault(record.getId(), 0L)))
+        .map(record -> message(record, listing.drained().getOrDefault(record.getId(), 0L), version))
         .toList();
   }
 
@@ -227,7 +232,7 @@ public final class ComputeNodeStore {
     return RecordParser.parse(entry, ComputeNodeRecord.parser());
   }
 
-  private static ComputeNode message(ComputeNodeRecord record, long drainingSince) {
+  private static ComputeNode message(ComputeNodeRecord record, long drainingSince, String version) {
     ComputeNode.Builder node = ComputeNode.newBuilder();
     if (record.hasCache()) {
       node.setCache(RecordParser.parse(record.getCache().toByteArray(), NodeCache.parser()));
@@ -238,13 +243,15 @@ public final class ComputeNodeStore {
         .setHost(record.getHost())
         .setPort(record.getPort())
         .setRunning(record.getRunning())
-        .setAccepting(record.getAccepting() && drainingSince == 0)
+        .setAccepting(
+            record.getAccepting() && drainingSince == 0 && record.getVersion().equals(version))
         .setDrainingSinceEpochMillis(drainingSince)
         .setRenewedEpochMillis(record.getRenewedMillis())
         .setExpiresEpochMillis(record.getExpiresMillis())
         .setSeat(record.getSeat())
         .setPreloads(record.getPreloads())
         .setStandby(record.getStandby())
+        .setVersion(record.getVersion())
         .build();
   }
 }

@@ -415,7 +415,10 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   public void listNodes(ListNodesRequest request, StreamObserver<ListNodesResponse> out) {
     respond(
         out,
-        () -> ListNodesResponse.newBuilder().addAllNodes(nodes.list(request.getCluster())).build());
+        () ->
+            ListNodesResponse.newBuilder()
+                .addAllNodes(nodes.list(request.getCluster(), request.getVersion()))
+                .build());
   }
 
   @Override

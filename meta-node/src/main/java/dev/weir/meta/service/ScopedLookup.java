@@ -53,7 +53,7 @@ final class ScopedLookup {
   }
 
   ResolveResponse.Builder resolve(ResolveRequest request) {
-    ResolveResponse.Builder response = ResolveResponse.newBuilder();
+    ResolveResponse.Builder response = ResolveResponse.newBuilder().setScoped(true);
     request
         .getNamesList()
         .forEach(
@@ -120,7 +120,7 @@ final class ScopedLookup {
   /** Lists relations without pinning them. */
   ListRelationsResponse list(ListRelationsRequest request) {
     ListRelationsResponse.Builder response =
-        RelationLookup.list(state.view(), access, request, pending).toBuilder();
+        RelationLookup.list(state.view(), access, request, pending).toBuilder().setScoped(true);
     Set<List<String>> replaced = new HashSet<>();
     overlay.used().forEach(relation -> replaced.add(List.copyOf(relation.getBaseNameList())));
     List<Relation> relations = new ArrayList<>(response.getRelationsList());

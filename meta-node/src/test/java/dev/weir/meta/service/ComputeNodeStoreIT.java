@@ -84,7 +84,7 @@ class ComputeNodeStoreIT {
   }
 
   private List<String> ids(String cluster) {
-    return nodes.list(cluster).stream().map(ComputeNode::getId).toList();
+    return nodes.list(cluster, "").stream().map(ComputeNode::getId).toList();
   }
 
   private void advanceClock(long millis) {
@@ -102,7 +102,7 @@ class ComputeNodeStoreIT {
     assertThat(ids("a")).containsExactly("a-1", "a-2");
     assertThat(ids("ab")).containsExactly("other");
     assertThat(ids("none")).isEmpty();
-    ComputeNode first = nodes.list("a").getFirst();
+    ComputeNode first = nodes.list("a", "").getFirst();
     assertThat(first.getAccepting()).isFalse();
     assertThat(first.getRunning()).isZero();
     assertThat(first.getHost()).isEqualTo("10.0.0.1");
@@ -124,16 +124,18 @@ class ComputeNodeStoreIT {
 
     drain("a", "a-2", "gone");
 
-    assertThat(nodes.list("a")).extracting(ComputeNode::getAccepting).containsExactly(true, false);
-    assertThat(nodes.list("a").getLast().getDrainingSinceEpochMillis()).isEqualTo(105);
-    assertThat(nodes.list("ab").getFirst().getAccepting()).isTrue();
+    assertThat(nodes.list("a", ""))
+        .extracting(ComputeNode::getAccepting)
+        .containsExactly(true, false);
+    assertThat(nodes.list("a", "").getLast().getDrainingSinceEpochMillis()).isEqualTo(105);
+    assertThat(nodes.list("ab", "").getFirst().getAccepting()).isTrue();
 
     // A renewal does not cancel the drain, and a node that is already draining keeps its start
     // time.
     advanceClock(100);
     renew("a", "a-2", 60_000);
     drain("a", "a-1", "a-2");
-    assertThat(nodes.list("a"))
+    assertThat(nodes.list("a", ""))
         .extracting(ComputeNode::getDrainingSinceEpochMillis)
         .containsExactly(205L, 105L);
     int before = writes.get();
@@ -141,7 +143,7 @@ class ComputeNodeStoreIT {
     assertThat(writes).hasValue(before);
 
     drain("a");
-    assertThat(nodes.list("a"))
+    assertThat(nodes.list("a", ""))
         .allMatch(node -> node.getAccepting() && node.getDrainingSinceEpochMillis() == 0);
   }
 
@@ -190,8 +192,8 @@ class ComputeNodeStoreIT {
     renew("a", "a-1", 60_000);
     renew("a", "a-2", 60_000);
     renew("ab", "other", 60_000);
-    assertThat(nodes.list("a")).extracting(ComputeNode::getSeat).containsExactly(1, 2);
-    assertThat(nodes.list("ab")).extracting(ComputeNode::getSeat).containsExactly(1);
+    assertThat(nodes.list("a", "")).extracting(ComputeNode::getSeat).containsExactly(1, 2);
+    assertThat(nodes.list("ab", "")).extracting(ComputeNode::getSeat).containsExactly(1);
 
     advanceClock(59_000);
     renew("a", "a-2", 60_000);
@@ -199,8 +201,8 @@ class ComputeNodeStoreIT {
     renew("a", "a-2", 60_000);
     renew("a", "a-3", 60_000);
 
-    assertThat(nodes.list("a")).extracting(ComputeNode::getId).containsExactly("a-2", "a-3");
-    assertThat(nodes.list("a")).extracting(ComputeNode::getSeat).containsExactly(2, 1);
+    assertThat(nodes.list("a", "")).extracting(ComputeNode::getId).containsExactly("a-2", "a-3");
+    assertThat(nodes.list("a", "")).extracting(ComputeNode::getSeat).containsExactly(2, 1);
   }
 
   @Test

@@ -14,9 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,28 +59,11 @@ public final class ObjectApplier {
    * @throws WeirException ALREADY_EXISTS if a name is taken by an object of another owner
    */
   public ObservedObjects apply(Labels labels, List<HasMetadata> desired, ObservedObjects observed) {
-    return apply(labels, desired, observed, object -> false);
-  }
-
-  /**
-   * Applies and prunes objects, deferring updates to some of them.
-   *
-   * @param deferred selects the objects to leave unchanged if they already exist
-   */
-  public ObservedObjects apply(
-      Labels labels,
-      List<HasMetadata> desired,
-      ObservedObjects observed,
-      Predicate<HasMetadata> deferred) {
     ObservedObjects result = new ObservedObjects();
     Set<ObservedObjects.Key> desiredKeys = new HashSet<>();
     for (HasMetadata object : desired) {
       desiredKeys.add(ObservedObjects.Key.of(object));
-      Optional<HasMetadata> live = observed.findMatching(object);
-      result.put(
-          live.isPresent() && deferred.test(object)
-              ? live.get()
-              : applyOne(labels, withHash(object), observed));
+      result.put(applyOne(labels, withHash(object), observed));
     }
     for (HasMetadata object : observed.all()) {
       if (!desiredKeys.contains(ObservedObjects.Key.of(object))) {

@@ -34,6 +34,8 @@ import dev.weir.operator.scaling.StandbyState;
 import dev.weir.operator.warehouse.Hibernation;
 import dev.weir.operator.warehouse.RestoreRules;
 import dev.weir.operator.warehouse.SecretRestarts;
+import dev.weir.operator.warehouse.UpgradeHold;
+import dev.weir.operator.warehouse.UpgradeOrder;
 import dev.weir.operator.warehouse.WarehouseWatch;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -43,6 +45,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -204,7 +207,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       InitialReplicas.write(context.getClient(), cluster, before.map(Rollout::desired).orElse(1));
       return UpdateControl.noUpdate();
     }
-    ScalingResult scaling = scaling(cluster, warehouse.get(), before);
+    ScalingResult scaling = scaling(cluster, warehouse.get(), observed);
     ComputeModel model =
         new ComputeModel(cluster, warehouse.get(), config, replicas(cluster, scaling));
     Set<Secret> secrets = context.getSecondaryResources(Secret.class);
@@ -225,6 +228,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
           new SecretRestarts(WarehouseNames.of(warehouse.get()), secrets)
               .annotate(ComputeObjects.of(model), observed);
     }
+    UpgradeHold hold = holdUpgrade(context.getClient(), desired, observed, scaling);
     ComputeWorkloads workloads =
         new ComputeWorkloads(cluster, applier.apply(model.labels(), desired, observed));
     Rollout nodes = workloads.nodes().orElseThrow();
@@ -234,11 +238,30 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     StandbyState standby =
         standbyScaler.reconcile(
             cluster, warehouse.get(), nodes.desired(), ComputeModel.selectorOf(cluster));
-    Duration delay = requeueDelay(workloads.complete(), scaling, reported);
+    Duration delay = requeueDelay(workloads.complete() && hold == null, scaling, reported);
     return storeStatus(
         context,
-        status.applied(workloads, observed, warehouse.get(), scaling, reported, cause, standby),
+        status
+            .reporting(hold)
+            .applied(workloads, observed, warehouse.get(), scaling, reported, cause, standby),
         isResizing(standby) && RESIZE_POLL.compareTo(delay) < 0 ? RESIZE_POLL : delay);
+  }
+
+  /** Changes the nodes' workload if it must keep its old pods; null otherwise. */
+  private static @Nullable UpgradeHold holdUpgrade(
+      KubernetesClient client,
+      List<HasMetadata> desired,
+      ObservedObjects observed,
+      @Nullable ScalingResult scaling) {
+    boolean resizing = scaling != null && (scaling.blockedBy() != null || scaling.nodes() == 0);
+    for (HasMetadata object : desired) {
+      Optional<UpgradeHold> hold = UpgradeOrder.findHold(client, object, observed, resizing);
+      if (hold.isPresent()) {
+        hold.get().applyTo(object, observed);
+        return hold.get();
+      }
+    }
+    return null;
   }
 
   private static boolean isResizing(@Nullable StandbyState standby) {
@@ -302,10 +325,16 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
    * Returns the autoscaler's decision, or null if the cluster is not autoscaled or is suspended.
    */
   private @Nullable ScalingResult scaling(
-      ComputeCluster cluster, Warehouse warehouse, Optional<Rollout> before) {
+      ComputeCluster cluster, Warehouse warehouse, ObservedObjects observed) {
     ComputeClusterSpec spec = cluster.getSpec();
     if (spec.autoscaling() == null || spec.suspend()) {
       return null;
+    }
+    Optional<Rollout> before = new ComputeWorkloads(cluster, observed).nodes();
+    int current = before.map(Rollout::desired).orElse(0);
+    if (current > 0 && observed.all().stream().anyMatch(UpgradeHold::overlaps)) {
+      // The autoscaler could drain the only node of one version.
+      return new ScalingResult(current, null, null, WorkloadDiagnosis.POLL);
     }
     return autoscaler.evaluate(
         cluster,

@@ -18,6 +18,7 @@ import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.ScalingResult;
 import dev.weir.operator.scaling.StandbyState;
 import dev.weir.operator.warehouse.Hibernation;
+import dev.weir.operator.warehouse.UpgradeHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +42,7 @@ final class ComputeClusterStatusFactory {
   private final Instant now;
   private final @Nullable ComputeClusterStatus before;
   private final Conditions conditions;
+  private @Nullable UpgradeHold hold;
 
   ComputeClusterStatusFactory(ComputeCluster cluster, Instant now) {
     this.cluster = cluster;
@@ -51,6 +53,12 @@ final class ComputeClusterStatusFactory {
             before == null ? List.of() : before.conditions(),
             cluster.getMetadata().getGeneration(),
             now);
+  }
+
+  /** Sets the reason why the cluster keeps nodes of another version; null if it keeps none. */
+  ComputeClusterStatusFactory reporting(@Nullable UpgradeHold reason) {
+    hold = reason;
+    return this;
   }
 
   /** Returns the status for a spec that is rejected. */
@@ -137,7 +145,15 @@ final class ComputeClusterStatusFactory {
     if (standby != null) {
       setStandby(standby);
     }
-    if (workloads.complete() && standby != null && standby.active()) {
+    if (hold != null) {
+      String upgrade = text + "; " + hold.describe("the cluster");
+      conditions
+          .setTrue(ConditionType.RECONCILING, Reason.ROLLING_UPDATE, upgrade)
+          .setFalse(
+              ConditionType.READY,
+              cause == null ? Reason.ROLLING_UPDATE : cause.reason(),
+              cause == null ? upgrade : cause.message());
+    } else if (workloads.complete() && standby != null && standby.active()) {
       conditions
           .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
           .setTrue(ConditionType.READY, Reason.STANDBY, text + "; " + standbyMessage(standby));

@@ -14,8 +14,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a {@link WarehousePlan} to the API server and the meta group. Thread-safe. */
@@ -30,13 +30,14 @@ final class WarehousePlanApplier {
   record Outdated() implements Outcome {}
 
   /**
-   * The objects were applied, except those that are {@code waiting} for their turn in an upgrade.
+   * The objects were applied.
    *
+   * @param held describes each component that waits for its turn in an upgrade
    * @param settled whether the meta group has its members and settings, and no rotation is active
    */
   record Applied(
       ObservedObjects objects,
-      Map<String, String> waiting,
+      List<String> held,
       List<String> routeProblems,
       @Nullable RotationStatus rotation,
       WarehouseRestore restore,
@@ -106,14 +107,9 @@ final class WarehousePlanApplier {
     ObservedMetaGroup meta = plan.meta();
     WarehouseRestore restore = new WarehouseRestore(client, warehouse, clock.instant());
     List<HasMetadata> desired = plan.desired(secrets, restore);
-    Map<String, String> waiting = UpgradeOrder.waiting(names, desired, plan.observed());
+    List<String> held = holdUpgrades(client, desired, plan.observed());
     ComponentAutoscalers.handOver(client, warehouse, plan.observed());
-    ObservedObjects objects =
-        applier.apply(
-            plan.model().labels(),
-            desired,
-            plan.observed(),
-            object -> UpgradeOrder.waits(names, waiting, object));
+    ObservedObjects objects = applier.apply(plan.model().labels(), desired, plan.observed());
     List<String> routeProblems = HttpRoutes.reconcile(client, applier, plan.model());
     RotationStatus rotation =
         rotator.advance(warehouse, secrets, objects, meta.credentials(), meta.statuses());
@@ -123,6 +119,21 @@ final class WarehousePlanApplier {
     }
     boolean settled =
         plan.membership().settled() && settingsStored && !CredentialRotator.isActive(rotation);
-    return new Applied(objects, waiting, routeProblems, rotation, restore, settled);
+    return new Applied(objects, held, routeProblems, rotation, restore, settled);
+  }
+
+  /** Changes the workloads that must keep their old pods, and describes each. */
+  private static List<String> holdUpgrades(
+      KubernetesClient client, List<HasMetadata> desired, ObservedObjects observed) {
+    List<String> held = new ArrayList<>();
+    for (HasMetadata object : desired) {
+      UpgradeOrder.findHold(client, object, observed, false)
+          .ifPresent(
+              hold -> {
+                hold.applyTo(object, observed);
+                held.add(hold.describe(UpgradeOrder.componentOf(object)));
+              });
+    }
+    return held;
   }
 }

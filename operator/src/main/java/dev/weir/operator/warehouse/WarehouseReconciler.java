@@ -211,10 +211,11 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
             context.getClient(), model.warehouse(), applied.objects(), applied.routeProblems());
     status.report(applied.rotation());
     WarehouseStatus components =
-        status.applied(model, applied.objects(), plan.membership(), applied.waiting(), diagnosis);
+        status.applied(model, applied.objects(), plan.membership(), applied.held(), diagnosis);
     // The restore's Job starts only once this status shows that the components are ready.
     WarehouseStatus complete = applied.restore().advance(model, components);
-    boolean settled = applied.settled() && !applied.restore().needsPolling();
+    boolean settled =
+        applied.settled() && applied.held().isEmpty() && !applied.restore().needsPolling();
     return storeStatus(
         context,
         complete,

@@ -118,13 +118,13 @@ final class WarehouseStatusFactory {
   /**
    * Returns the status after all objects were applied, based on the rollout progress.
    *
-   * @param waiting maps each component whose upgrade is deferred to the component that it waits for
+   * @param held describes each component that waits for its turn in an upgrade
    */
   WarehouseStatus applied(
       WarehouseModel model,
       ObservedObjects objects,
       MembershipPlan membership,
-      Map<String, String> waiting,
+      List<String> held,
       WarehouseDiagnosis diagnosis) {
     accept(PodWarnings.of(warehouse, model.config(), objects));
     resolveReferences(diagnosis);
@@ -145,11 +145,9 @@ final class WarehouseStatusFactory {
     if (!membership.settled()) {
       incomplete.add(membership.message());
     }
-    waiting.forEach(
-        (component, other) -> incomplete.add(component + " will be upgraded after " + other));
+    incomplete.addAll(held);
     boolean rolling =
-        !waiting.isEmpty()
-            || rollouts.values().stream().anyMatch(component -> !component.updated());
+        !held.isEmpty() || rollouts.values().stream().anyMatch(component -> !component.updated());
     boolean degraded =
         rollouts.values().stream()
             .anyMatch(

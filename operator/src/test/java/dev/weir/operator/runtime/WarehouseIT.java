@@ -3,6 +3,7 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.CredentialKeyFile;
+import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ComponentAddresses;
@@ -273,15 +274,17 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldUpgradeOneComponentAtATime() throws Exception {
+  void shouldStartNewPodsBeforeTheirCallersAndStopOldPodsAfterTheirs() throws Exception {
     String namespace = controlPlane.namespace("upgrade");
     try (TestingKubelet kubelet = new TestingKubelet(client, namespace);
         RunningOperator running = operator(namespace)) {
       create("development", namespace);
+      TestingResources.createCluster(client, "replicas", namespace);
       Eventually.holds(
           () -> {
             assertThat(ready(namespace, "local-gateway")).isEqualTo(1);
             assertThat(ready(namespace, "local-web")).isEqualTo(1);
+            assertThat(ready(namespace, "default-compute")).isEqualTo(2);
           });
       String old = image(namespace, "local-web");
 
@@ -319,16 +322,50 @@ class WarehouseIT {
       assertThat(image(namespace, "local-gateway")).isEqualTo(old);
       assertThat(image(namespace, "local-web")).isEqualTo(old);
 
-      // When it becomes ready, but the next component does not
-      kubelet.failPods("local-gateway");
+      assertThat(podImages(namespace, "compute")).containsExactly(old, old);
+
+      // When it becomes ready, but the web servers do not
+      kubelet.failPods("local-web");
       kubelet.recoverPods("local-meta");
-      Eventually.holds(() -> assertThat(image(namespace, "local-gateway")).endsWith(":9.9.9"));
-      assertThat(image(namespace, "local-web")).isEqualTo(old);
-      kubelet.recoverPods("local-gateway");
-      Eventually.holds(() -> assertThat(image(namespace, "local-web")).endsWith(":9.9.9"));
+
+      // Then the old gateway and nodes keep running beside a new pod
+      Eventually.holds(() -> assertThat(podImages(namespace, "web")).hasSize(2));
+      String next = image(namespace, "local-web");
+      assertThat(next).endsWith(":9.9.9");
+      assertThat(podImages(namespace, "gateway")).containsExactlyInAnyOrder(old, next);
+      assertThat(podImages(namespace, "compute")).containsExactlyInAnyOrder(old, old, next);
+      assertThat(
+              client
+                  .resources(ComputeCluster.class)
+                  .inNamespace(namespace)
+                  .withName("default")
+                  .require()
+                  .getStatus()
+                  .conditions())
+          .anyMatch(condition -> condition.message().contains("work only from its own version"));
+
+      // When the web servers are replaced, then the other old pods stop
+      kubelet.recoverPods("local-web");
+      Eventually.holds(
+          () -> {
+            assertThat(podImages(namespace, "gateway")).containsExactly(next);
+            assertThat(podImages(namespace, "compute")).containsExactly(next, next);
+          });
       assertThat(running.isReady()).isTrue();
       assertThat(events(namespace)).contains("Normal RollingUpdate");
     }
+  }
+
+  private static List<String> podImages(String namespace, String component) {
+    return client
+        .pods()
+        .inNamespace(namespace)
+        .withLabel("app.kubernetes.io/component", component)
+        .list()
+        .getItems()
+        .stream()
+        .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+        .toList();
   }
 
   /** Returns the events that the operator recorded for the Warehouse. */

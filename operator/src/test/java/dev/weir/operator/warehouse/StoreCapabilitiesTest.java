@@ -74,7 +74,7 @@ class StoreCapabilitiesTest {
             plan.model(),
             none,
             plan.membership(),
-            Map.of(),
+            List.of(),
             new WarehouseDiagnosis(true, List.of(), List.of()));
     warehouse.setStatus(status);
     return status.conditions().stream().map(StoreCapabilitiesTest::summary).toList();

@@ -28,7 +28,6 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -427,27 +426,6 @@ class RowStreamsIT {
     }
     try (TestingLocal restarted = new TestingLocal(temp)) {
       TestingAccess.await("the acknowledged row", () -> restarted.rows("FROM t").equals("[[1]]"));
-    }
-  }
-
-  @Test
-  void shouldReportAGatewayOfAnEarlierRelease() {
-    StandaloneNode node = local.node();
-    try (GatewayRpcServer earlier =
-            GatewayRpcServer.open(
-                new MetaConfig.Listen("127.0.0.1", 0),
-                SECRET,
-                node.gateway(),
-                node.uploads(),
-                null);
-        GatewayPods earlierPods = pods(earlier)) {
-      RowStreams client = new RemoteRowStreams(earlierPods, Duration.ofMinutes(1));
-      RowBatch batch = new RowBatch(ADMIN, "unused", RowBatch.NDJSON, Map.of());
-
-      assertFails(
-          ErrorCode.UNAVAILABLE,
-          "without the streaming API",
-          () -> client.send(batch, InputStream.nullInputStream()));
     }
   }
 

@@ -7,8 +7,6 @@ import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.ComputeNode;
@@ -25,10 +23,7 @@ import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.storage.iceberg.ReplicaRule;
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.client.CollectorRegistry;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -231,7 +226,7 @@ class ClusterApplyIT {
 
   @Test
   @Tag("long")
-  void shouldWaitForANodeThatCanApplyRows() throws Exception {
+  void shouldWaitForANodeToApplyRows() throws Exception {
     // Given a suspended cluster
     warehouse.node().close();
     gateway.applier().apply(offset(0));
@@ -240,32 +235,9 @@ class ClusterApplyIT {
     Thread.ofVirtual().start(held);
     TestingCluster.await(() -> gateway.sql().inspector().demand().getFirst().held() == 1);
 
-    // When a node of an earlier release joins
-    Server old =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
-    try {
-      RenewNodeRequest.Builder lease = RenewNodeRequest.newBuilder().setTtlMillis(60_000);
-      lease
-          .getNodeBuilder()
-          .setId("old")
-          .setCluster("default")
-          .setHost("127.0.0.1")
-          .setPort(old.getPort())
-          .setAccepting(true);
-      var unused = warehouse.meta().renewNode(lease.build());
-
-      assertThatThrownBy(held::get)
-          .cause()
-          .hasMessageContaining("cannot apply streamed rows")
-          .isInstanceOfSatisfying(
-              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
-    } finally {
-      old.shutdownNow().awaitTermination();
-    }
-    assertThat(warehouse.table("t").properties()).containsEntry(OFFSET, "1");
-
-    try (ComputeNode upgraded = startNode("upgraded")) {
-      assertApplied(gateway.applier().apply(changes));
+    // When a node joins
+    try (ComputeNode resumed = startNode("resumed")) {
+      assertApplied(held.get());
     }
   }
 

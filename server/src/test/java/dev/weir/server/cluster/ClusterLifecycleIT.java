@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
@@ -426,6 +427,7 @@ class ClusterLifecycleIT {
                     .setNode(
                         dev.weir.contracts.meta.v1.ComputeNode.newBuilder()
                             .setId(id)
+                            .setVersion(VersionCheck.VERSION)
                             .setCluster("default")
                             .setHost("127.0.0.1")
                             .setPort(port)

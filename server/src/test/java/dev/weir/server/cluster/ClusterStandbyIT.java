@@ -5,6 +5,7 @@ import static dev.weir.server.testing.TestingQueryRunner.json;
 import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
@@ -85,7 +86,11 @@ class ClusterStandbyIT {
   private static ComputeNode node(TestingCluster cluster) {
     return cluster
         .meta()
-        .listNodes(ListNodesRequest.newBuilder().setCluster("default").build())
+        .listNodes(
+            ListNodesRequest.newBuilder()
+                .setCluster("default")
+                .setVersion(VersionCheck.VERSION)
+                .build())
         .getNodes(0);
   }
 

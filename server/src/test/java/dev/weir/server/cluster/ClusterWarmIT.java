@@ -4,6 +4,7 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
@@ -87,6 +88,7 @@ class ClusterWarmIT {
                       .setNode(
                           dev.weir.contracts.meta.v1.ComputeNode.newBuilder()
                               .setId("a")
+                              .setVersion(VersionCheck.VERSION)
                               .setCluster("default")
                               .setHost("127.0.0.1")
                               .setPort(first.port()))

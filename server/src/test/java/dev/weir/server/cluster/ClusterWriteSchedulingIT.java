@@ -10,7 +10,6 @@ import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.Origin;
@@ -22,13 +21,10 @@ import dev.weir.engine.load.upload.LocalUploads;
 import dev.weir.engine.task.DemandSnapshot;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.DiskFullException;
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,30 +279,6 @@ class ClusterWriteSchedulingIT {
     }
     cluster.onStoreWrite(key -> {});
     assertThat(totals()).isEqualTo("[[40,0]]");
-  }
-
-  @Test
-  void shouldWriteInTheGatewayWhileTheNodesAreOfAnOlderRelease() throws Exception {
-    Server withoutWrites =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
-    try {
-      RenewNodeRequest.Builder lease = RenewNodeRequest.newBuilder().setTtlMillis(60_000);
-      lease
-          .getNodeBuilder()
-          .setId("old")
-          .setCluster("default")
-          .setHost("127.0.0.1")
-          .setPort(withoutWrites.getPort())
-          .setAccepting(true);
-      var unused = cluster.meta().renewNode(lease.build());
-
-      assertThat(json(cluster.run(APPEND))).isEqualTo("[[7]]");
-
-      assertThat(writes(cluster.metrics())).isEqualTo(2);
-      assertThat(totals()).isEqualTo("[[47,7]]");
-    } finally {
-      withoutWrites.shutdownNow();
-    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.weir.server.testing.TestingQueryRunner.json;
 import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.AllocatorEnvironment;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
 import dev.weir.contracts.engine.v1.RunEvent;
@@ -53,7 +54,7 @@ class NodeMemoryIT {
   void shouldRetryTheNeighborsOfTheQueryThatEndedANodeButNotTheQuery() throws Exception {
     Server dying =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-            .addService(new TestingExhaustedNode())
+            .fallbackHandlerRegistry(VersionCheck.registryOf(List.of(new TestingExhaustedNode())))
             .build()
             .start();
     try {
@@ -114,6 +115,7 @@ class NodeMemoryIT {
                 .setNode(
                     dev.weir.contracts.meta.v1.ComputeNode.newBuilder()
                         .setId("exhausted")
+                        .setVersion(VersionCheck.VERSION)
                         .setCluster("default")
                         .setHost("127.0.0.1")
                         .setPort(node.getPort())

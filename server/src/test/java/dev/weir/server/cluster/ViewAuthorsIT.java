@@ -7,27 +7,19 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.ViewAuthors;
-import dev.weir.contracts.meta.WarehouseSettingsCache;
-import dev.weir.contracts.meta.v1.ComputeNode;
-import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits that the authors of views put on unattended queries and writes on a compute node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -104,52 +96,6 @@ class ViewAuthorsIT {
         "MERGE INTO changed c USING lab.a ON c.id = a.id WHEN MATCHED THEN UPDATE SET phone = a.phone");
     gateway.rows(JOB, "INSERT INTO changed SELECT id + 10, phone FROM lab.a");
     assertThat(gateway.rows("SELECT phone, count(*) FROM changed GROUP BY 1")).isEqualTo("[[x,5]]");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void shouldNotRelyOnANodeThatIgnoresAuthors(boolean write, boolean mixed, @TempDir Path disk)
-      throws Exception {
-    gateway.rows(ivy, "CREATE VIEW IF NOT EXISTS lab.recent AS FROM staff");
-    String join =
-        "SELECT max(s.phone) AS direct, max(r.phone) AS limited FROM staff s, lab.recent r";
-    String cluster = "upgrading-" + write + "-" + mixed;
-    WarehouseSettingsCache.put(
-        warehouse.meta(),
-        WarehouseSettings.newBuilder()
-            .setDefaultCluster("default")
-            .addClusters(TestingCluster.definition("default"))
-            .addClusters(TestingCluster.definition(cluster))
-            .build());
-    ComputeNode real =
-        warehouse
-            .meta()
-            .listNodes(ListNodesRequest.newBuilder().setCluster("default").build())
-            .getNodes(0);
-    try (var outdated = new TestingOutdatedNode(real);
-        var upgraded = new TestingDynamicGateway(warehouse, disk, true)) {
-      for (int port : mixed ? List.of(outdated.port(), real.getPort()) : List.of(outdated.port())) {
-        ComputeNode.Builder node =
-            real.toBuilder().setId(cluster + port).setCluster(cluster).setPort(port);
-        var unused =
-            warehouse
-                .meta()
-                .renewNode(
-                    RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(60_000).build());
-      }
-      String sql = write ? "CREATE OR REPLACE TABLE routed AS " + join : join;
-
-      String rows = upgraded.rows(TestingQueryRunner.request(JOB, sql).withCluster(cluster));
-
-      assertThat(write ? gateway.rows("FROM routed") : rows).isEqualTo("[[p3,x]]");
-      if (!mixed) {
-        assertThat(outdated.calls()).isEqualTo(1);
-        upgraded.rows(
-            TestingQueryRunner.request(JOB, sql.replace("lab.recent", "staff"))
-                .withCluster(cluster));
-        assertThat(outdated.calls()).as("other work stays on the nodes").isEqualTo(2);
-      }
-    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.weir.web.compute;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ComputeNode;
@@ -64,7 +65,9 @@ public final class ComputeService {
         load.localCache().isPresent(),
         load.responding(),
         warnings,
-        load.clusters().stream().map(share -> overview(caller, share, load, today)).toList(),
+        load.clusters().stream()
+            .map(share -> overview(caller, share, load, today, warnings))
+            .toList(),
         queries.stream().limit(QUERIES_MAX).toList(),
         Math.max(0, queries.size() - QUERIES_MAX),
         today.price(),
@@ -82,9 +85,18 @@ public final class ComputeService {
   }
 
   private ClusterOverview overview(
-      Caller caller, GatewayReport.ClusterShare share, GatewayLoad load, UsageResponse today) {
+      Caller caller,
+      GatewayReport.ClusterShare share,
+      GatewayLoad load,
+      UsageResponse today,
+      List<String> warnings) {
     List<ComputeNode> leases =
         share.trino() || load.localCache().isPresent() ? List.of() : listLeases(share.name());
+    if (leases.stream().anyMatch(node -> !node.getVersion().equals(VersionCheck.VERSION))) {
+      warnings.add(
+          "Cluster %s has nodes of another version, which get no work from this version."
+              .formatted(share.name()));
+    }
     List<ClusterNode> nodes = share.trino() ? List.of() : describeNodes(leases, load);
     return new ClusterOverview(
         share.name(),
@@ -123,7 +135,8 @@ public final class ComputeService {
   }
 
   private List<ComputeNode> listLeases(String cluster) {
-    ListNodesRequest request = ListNodesRequest.newBuilder().setCluster(cluster).build();
+    ListNodesRequest request =
+        ListNodesRequest.newBuilder().setCluster(cluster).setVersion(VersionCheck.VERSION).build();
     return meta.call(stub -> stub.listNodes(request)).getNodesList();
   }
 
@@ -141,7 +154,7 @@ public final class ComputeService {
                     node.getAccepting(),
                     node.getRunning(),
                     node.getSinceEpochMillis() == 0 ? null : node.getSinceEpochMillis(),
-                    node.hasCache() ? CacheUsage.of(node.getCache()) : null))
+                    CacheUsage.of(node.getCache())))
         .toList();
   }
 

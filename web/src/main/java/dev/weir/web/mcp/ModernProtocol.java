@@ -1,7 +1,7 @@
 package dev.weir.web.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.web.WeirVersion;
+import dev.weir.contracts.component.WeirVersion;
 import io.modelcontextprotocol.modern.JsonRpc;
 import io.modelcontextprotocol.modern.McpSchema;
 import io.modelcontextprotocol.modern.server.McpRequestContext;

@@ -2,6 +2,7 @@ package dev.weir.web.remote;
 
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.GracefulShutdown;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -101,7 +102,7 @@ public final class GatewayPods implements AutoCloseable {
     ManagedChannel channel = open.computeIfAbsent(address, channels);
     return QueryDoorGrpc.newBlockingV2Stub(channel)
         .withMaxInboundMessageSize(MESSAGE_BYTES_MAX)
-        .withInterceptors(token.clientInterceptor());
+        .withInterceptors(token.clientInterceptor(), VersionCheck.CLIENT);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.weir.web.remote;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
@@ -145,7 +146,7 @@ public final class RemoteGateway implements QueryGateway {
     }
   }
 
-  /** Sends a hint to the first gateway that is reachable and of a release that knows it. */
+  /** Sends a hint to the first gateway that is reachable and of this version. */
   private static void hint(
       List<QueryDoorBlockingV2Stub> gateways,
       long seconds,
@@ -160,7 +161,7 @@ public final class RemoteGateway implements QueryGateway {
           // The gateway may still act on it, and the scheduler must not wait for each in turn.
           return;
         }
-        if (code != Status.Code.UNAVAILABLE && code != Status.Code.UNIMPLEMENTED) {
+        if (code != Status.Code.UNAVAILABLE) {
           throw MetaErrors.fromStatus(e);
         }
       }
@@ -279,16 +280,13 @@ public final class RemoteGateway implements QueryGateway {
     } catch (StatusException e) {
       return List.of(
           GatewayReport.failed(
-              e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                  ? "runs an earlier release"
+              VersionCheck.isCauseOf(e)
+                  ? "runs another version"
                   : "does not respond (" + e.getStatus().getCode() + ")"));
     }
   }
 
-  /**
-   * Collects the records of table reads and writes from all reachable gateways. Gateways of older
-   * Weir versions that lack this call are skipped.
-   */
+  /** Collects the records of table reads and writes from all reachable gateways. */
   @Override
   public List<TableUseLog> listTableUses(Map<String, Long> known) {
     UsesRequest request = UsesRequest.newBuilder().putAllKnown(known).build();
@@ -299,7 +297,7 @@ public final class RemoteGateway implements QueryGateway {
             GatewayResponses.uses(
                 gateway.withDeadlineAfter(FIND_SECONDS, TimeUnit.SECONDS).uses(request).getJson()));
       } catch (StatusException e) {
-        if (!isUnreachable(e) && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        if (!isUnreachable(e)) {
           throw MetaErrors.fromStatus(e);
         }
       }

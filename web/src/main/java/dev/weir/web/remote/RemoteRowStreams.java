@@ -1,6 +1,5 @@
 package dev.weir.web.remote;
 
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CallerMessages;
@@ -15,7 +14,6 @@ import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.contracts.rows.RowStreams;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
@@ -86,13 +84,6 @@ public final class RemoteRowStreams implements RowStreams {
   private static WeirException describe(WeirException failure) {
     if (!(failure.getCause() instanceof StatusException cause)) {
       return failure;
-    }
-    if (cause.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-      return new WeirException(
-          ErrorCode.UNAVAILABLE,
-          "the gateway runs a version without the streaming API",
-          "Retry when the upgrade has finished.",
-          cause);
     }
     return GatewayFailures.isConnectionLost(cause)
         ? new WeirException(

@@ -26,11 +26,11 @@ class GatewayLoadTest {
             List.of(
                 report(share(2, 3, 1)),
                 report(share(2, 4, 5)),
-                GatewayReport.failed("runs an earlier release")));
+                GatewayReport.failed("runs another version")));
 
     assertThat(load.clusters()).containsExactly(share(2, 7, 6));
     assertThat(load.responding()).isEqualTo(2);
-    assertThat(load.warnings()).singleElement().asString().contains("earlier release");
+    assertThat(load.warnings()).singleElement().asString().contains("another version");
     assertThat(new GatewayLoad(List.of()).warnings())
         .singleElement()
         .asString()

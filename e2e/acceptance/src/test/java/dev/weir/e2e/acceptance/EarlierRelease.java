@@ -45,9 +45,9 @@ final class EarlierRelease {
     return new EarlierRelease(binaries, "d04b7dca", "local", "local");
   }
 
-  /** Returns release {@code 16d4d706}. */
+  /** Returns release 0.2.0. */
   static EarlierRelease previous(ClusterBinaries binaries) {
-    return new EarlierRelease(binaries, "16d4d706", "server", "dist");
+    return new EarlierRelease(binaries, "693d813e9", "server", "dist");
   }
 
   /** Returns the release's commit, which is also the tag of its images. */

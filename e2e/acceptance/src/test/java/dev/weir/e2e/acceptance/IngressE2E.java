@@ -275,7 +275,8 @@ class IngressE2E {
 
       stack.await(pods -> pods.stream().allMatch(IngressE2E::isNext), "meta");
       operated.killOperator();
-      for (String component : List.of("gateway", "compute", "web")) {
+      stack.await(pods -> pods.stream().anyMatch(IngressE2E::isNext), "gateway");
+      for (String component : List.of("web", "gateway", "compute")) {
         stack.await(
             pods ->
                 !pods.isEmpty()

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Upgrades release {@code 16d4d706} under load, with streams, policies and managed content, and
- * restores a backup that the release took under the same load.
+ * Upgrades release 0.2.0 under load, with streams, policies and managed content, and restores a
+ * backup that the release took under the same load.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -77,7 +77,7 @@ class PreviousReleaseE2E {
     operated = OperatedCluster.shared();
     client = operated.client();
     upgraded = new UpgradedStack(operated);
-    services = upgraded.install(EarlierRelease.previous(operated.binaries()), "");
+    services = upgraded.install(EarlierRelease.previous(operated.binaries()));
     web = upgraded.stack().webService();
     token = upgraded.stack().adminToken();
   }

@@ -63,8 +63,8 @@ class StackE2E {
           new InternalPort(
               "meta", 7430, "weir-meta-0.weir-meta-members.data.svc", Status.Code.UNIMPLEMENTED),
           new InternalPort(
-              "gateway", 7450, "weir-gateway-pods.data.svc", Status.Code.UNIMPLEMENTED),
-          new InternalPort("compute", 7440, "weir-compute.data.svc", Status.Code.UNIMPLEMENTED));
+              "gateway", 7450, "weir-gateway-pods.data.svc", Status.Code.UNAUTHENTICATED),
+          new InternalPort("compute", 7440, "weir-compute.data.svc", Status.Code.UNAUTHENTICATED));
 
   private static final String PAUSED = "{\"metadata\":{\"annotations\":{\"weir.dev/paused\":%s}}}";
 

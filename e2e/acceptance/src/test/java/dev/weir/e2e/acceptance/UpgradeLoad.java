@@ -12,20 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 
 /** Clients that view a chart, query and insert during an upgrade, and verify every response. */
 final class UpgradeLoad implements AutoCloseable {
   private static final String CHART =
       "/api/v1/dashboards/" + UpgradedStack.NAMESPACE + "~sales/charts/total/data";
-
-  /**
-   * A pod of the earlier release cannot commit after SIGTERM, which stops Iceberg's worker pool.
-   * Such an insert must change nothing. {@link WriteDuringShutdown} covers this build.
-   */
-  private static final Pattern COMMIT_AFTER_SIGTERM =
-      Pattern.compile(
-          "could not commit to \\S+ Task .+ rejected from \\S*ThreadPoolExecutor\\S+\\[(Shutting down|Terminated),");
 
   private final URI web;
   private final String token;
@@ -125,9 +116,7 @@ final class UpgradeLoad implements AutoCloseable {
 
   /** Asserts, after closing, that no call failed and exactly the acknowledged rows exist. */
   void assertNothingFailedOrIsLost() throws Exception {
-    assertThat(failures())
-        .filteredOn(failure -> !COMMIT_AFTER_SIGTERM.matcher(failure).find())
-        .isEmpty();
+    assertThat(failures()).isEmpty();
     assertThat(stored(web, token)).containsExactlyElementsOf(written);
   }
 

@@ -30,12 +30,8 @@ final class UpgradedStack {
     return stack;
   }
 
-  /**
-   * Installs the release, waits for its Warehouse, and returns the Warehouse's services.
-   *
-   * @param databaseParameters the suffix of the metadata DB's URL
-   */
-  ExternalServices install(EarlierRelease release, String databaseParameters) {
+  /** Installs the release, waits for its Warehouse, and returns the Warehouse's services. */
+  ExternalServices install(EarlierRelease release) {
     Installation.remove(operated.cluster(), operated.binaries(), client);
     release.install(operated.cluster());
     ExternalServices services = new ExternalServices(client, NAMESPACE + "-services");
@@ -49,7 +45,7 @@ final class UpgradedStack {
             "S3_URL",
             services.s3(),
             "POSTGRES_URL",
-            services.postgres("weir") + databaseParameters,
+            services.postgres("weir"),
             "REDIS_URL",
             services.redis()));
     awaitImage(release.tag());
@@ -83,17 +79,16 @@ final class UpgradedStack {
 
   /** Waits until every pod is ready and runs the image whose reference ends with {@code suffix}. */
   private void awaitImage(String suffix) {
-    for (String component : List.of("meta", "gateway", "web", "worker", "compute")) {
-      int replicas = component.equals("meta") ? 3 : 1;
-      // Pods are replaced one at a time, and the timeout of a wait is that of one pod.
-      for (int ordinal = 0; ordinal < replicas; ordinal++) {
-        int replaced = ordinal;
-        stack.await(
-            pods ->
-                pods.size() == replicas
-                    && pods.stream().filter(pod -> runs(pod, suffix)).count() > replaced,
-            component);
-      }
+    // The timeout of a wait is that of one pod, so this follows the order of the upgrade.
+    for (int replaced = 1; replaced <= 3; replaced++) {
+      int count = replaced;
+      stack.await(pods -> pods.stream().filter(pod -> runs(pod, suffix)).count() >= count, "meta");
+    }
+    for (String component : List.of("compute", "gateway", "worker", "web")) {
+      stack.await(pods -> pods.stream().anyMatch(pod -> runs(pod, suffix)), component);
+    }
+    for (String component : List.of("worker", "web", "gateway", "compute")) {
+      stack.await(pods -> pods.size() == 1 && runs(pods.getFirst(), suffix), component);
     }
     stack.awaitReady();
   }

@@ -1,4 +1,4 @@
-# Managed content and policies that release 16d4d706 accepts, in addition to upgraded.yaml.
+# Managed content and policies that release 0.2.0 accepts, in addition to upgraded.yaml.
 apiVersion: weir.dev/v1alpha1
 kind: Table
 metadata: {name: staff}

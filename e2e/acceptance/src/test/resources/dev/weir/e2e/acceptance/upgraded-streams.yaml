@@ -1,4 +1,4 @@
-# Streams that release 16d4d706 accepts. UpgradeStreams replaces the upper-case placeholders.
+# Streams that release 0.2.0 accepts. UpgradeStreams replaces the upper-case placeholders.
 apiVersion: weir.dev/v1alpha1
 kind: Connection
 metadata: {name: bank}

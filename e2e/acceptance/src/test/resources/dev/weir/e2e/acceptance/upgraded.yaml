@@ -1,4 +1,4 @@
-# Resources that release d04b7dca accepts. UpgradedStack replaces the upper-case placeholders.
+# Resources that release 0.2.0 accepts. UpgradedStack replaces the upper-case placeholders.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata: {name: weir}

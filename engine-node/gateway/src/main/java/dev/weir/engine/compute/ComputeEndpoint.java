@@ -162,7 +162,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     RunEvent execute(AdmissionController.Permit slot) throws IOException, NodeLostException {
       permit = slot;
       QueryContext context = TaskMessages.context(task);
-      EventSink gateway = new EventSink(events, task.getAcceptsBatchPieces());
+      EventSink gateway = new EventSink(events);
       // A gateway does not know that the queries of other gateways wait for this node.
       try (YieldingSink sink = new YieldingSink(gateway, slot, canceller, overflow)) {
         ParsedStatement statement = parser.apply(task.getSql());

@@ -4,6 +4,7 @@ import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.engine.v1.FileRange;
@@ -15,13 +16,12 @@ import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.OverflowStore;
-import dev.weir.engine.task.AuthorSupport;
 import dev.weir.engine.task.StatementRunner;
 import io.grpc.Server;
-import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -102,16 +102,14 @@ public final class ComputeServer implements AutoCloseable {
               // A direct executor is safe because the handlers pass each call to another thread and
               // never block.
               .directExecutor()
-              .intercept(AuthorSupport.serverInterceptor())
+              .intercept(token.serverInterceptor())
               .intercept(GrpcTracing.INTERNAL_SERVER)
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
               // A write stops when its gateway disappears without closing the connection.
               .keepAliveTime(GATEWAY_PING_SECONDS, TimeUnit.SECONDS)
-              .addService(
-                  ServerInterceptors.intercept(
-                      new WriteEndpoint(tasks, writes), token.serverInterceptor()))
-              .addService(ServerInterceptors.intercept(endpoint, token.serverInterceptor()))
+              .fallbackHandlerRegistry(
+                  VersionCheck.registryOf(List.of(endpoint, new WriteEndpoint(tasks, writes))))
               .build()
               .start();
       NodeStandby standby = new NodeStandby(config.standbyAfter(), tasks, releaseCaches).start();

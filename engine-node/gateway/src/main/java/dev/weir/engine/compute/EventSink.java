@@ -18,11 +18,9 @@ final class EventSink implements BatchSink {
   private static final long MESSAGE_BYTES = 4L << 20;
 
   private final EventStream<RunEvent> events;
-  private final boolean inPieces;
 
-  EventSink(EventStream<RunEvent> events, boolean inPieces) {
+  EventSink(EventStream<RunEvent> events) {
     this.events = events;
-    this.inPieces = inPieces;
   }
 
   @Override
@@ -41,11 +39,7 @@ final class EventSink implements BatchSink {
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {
-    if (inPieces) {
-      BatchMessages.send(batch, this::sendEvent);
-    } else {
-      sendEvent(BatchMessages.whole(batch));
-    }
+    BatchMessages.send(batch, this::sendEvent);
   }
 
   private void sendEvent(ByteString bytes) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.compute;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.ComputeNode;
@@ -103,6 +104,7 @@ final class NodeLease implements AutoCloseable {
         ComputeNode.newBuilder()
             .setId(config.nodeId())
             .setCluster(cluster)
+            .setVersion(VersionCheck.VERSION)
             .setHost(config.address())
             .setPort(port)
             .setRunning(running.getAsInt())

@@ -1,5 +1,6 @@
 package dev.weir.engine.compute;
 
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -25,7 +26,11 @@ public record TableAffinity(MetaServiceBlockingStub meta, String cluster, String
         Placement.bySlot(
             meta
                 .withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS)
-                .listNodes(ListNodesRequest.newBuilder().setCluster(cluster).build())
+                .listNodes(
+                    ListNodesRequest.newBuilder()
+                        .setCluster(cluster)
+                        .setVersion(VersionCheck.VERSION)
+                        .build())
                 .getNodesList()
                 .stream()
                 .filter(ComputeNode::getAccepting)

@@ -143,7 +143,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
               account::charge)) {
         // The limits may have changed while the write was queued.
         limits = clusters.definitions().limits(cluster.name());
-        return cluster.runner().write(task, limits, progress, local);
+        return Optional.of(cluster.runner().write(task, limits, progress, local));
       } catch (WeirException e) {
         throw LimitErrors.withMemory(e, limits, clusters.definitions().trinoNames());
       } catch (NodeLostException e) {

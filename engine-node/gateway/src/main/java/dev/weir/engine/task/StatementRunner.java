@@ -10,7 +10,6 @@ import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueueWait;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,17 +75,16 @@ public interface StatementRunner extends AutoCloseable {
   /**
    * Runs a write. By default it runs in this process.
    *
-   * @return empty, having changed nothing, if the chosen node is of a release that cannot write
    * @throws NodeLostException if the node was lost before any rows were changed
    * @throws InterruptedException if the write was cancelled before any rows were changed
    */
-  default Optional<WriteOutcome> write(
+  default WriteOutcome write(
       WriteTask task,
       ClusterLimits limits,
       CommandRunner.Progress progress,
       WriteScheduler.LocalWrite local)
       throws NodeLostException, InterruptedException {
-    return Optional.of(local.run(limits.definition()));
+    return local.run(limits.definition());
   }
 
   /** Returns whether every node was in standby when last listed, which a statement would end. */

@@ -21,10 +21,13 @@ public final class GatewayDraining {
 
   /** Returns the status with which the gateway rejects a query. */
   public static StatusRuntimeException rejection() {
-    StatusRuntimeException rejection =
-        MetaErrors.toStatus(
-            new WeirException(
-                ErrorCode.UNAVAILABLE, "the gateway is shutting down", "Try again shortly."));
+    return rejection(
+        new WeirException(
+            ErrorCode.UNAVAILABLE, "the gateway is shutting down", "Try again shortly."));
+  }
+
+  static StatusRuntimeException rejection(WeirException reason) {
+    StatusRuntimeException rejection = MetaErrors.toStatus(reason);
     Objects.requireNonNull(rejection.getTrailers()).put(LEAVING, "true");
     return rejection;
   }

@@ -1,5 +1,6 @@
 package dev.weir.contracts.tracing;
 
+import dev.weir.contracts.component.VersionCheck;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -35,7 +36,8 @@ public final class GrpcTracing {
     if (!Tracing.isInTrace()) {
       return call;
     }
-    TraceSpan span = describe(Tracing.startCall(method.getFullMethodName()), method);
+    TraceSpan span =
+        describe(Tracing.startCall(VersionCheck.plainName(method.getFullMethodName())), method);
     return new SimpleForwardingClientCall<>(call) {
       @Override
       public void start(Listener<A> listener, Metadata headers) {
@@ -55,7 +57,7 @@ public final class GrpcTracing {
 
   private static TraceSpan describe(TraceSpan span, MethodDescriptor<?, ?> method) {
     return span.set("rpc.system", "grpc")
-        .set("rpc.service", method.getServiceName())
+        .set("rpc.service", VersionCheck.plainName(String.valueOf(method.getServiceName())))
         .set("rpc.method", method.getBareMethodName());
   }
 

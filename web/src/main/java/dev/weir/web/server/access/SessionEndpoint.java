@@ -1,10 +1,10 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.component.WeirVersion;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.UserAttributes;
 import dev.weir.web.AccessServices;
-import dev.weir.web.WeirVersion;
 import dev.weir.web.api.access.SessionRequest;
 import dev.weir.web.api.access.SessionResponse;
 import dev.weir.web.api.access.ViewAsRequest;

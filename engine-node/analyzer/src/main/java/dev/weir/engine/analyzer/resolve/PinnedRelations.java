@@ -1,7 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
-import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveResponse;
@@ -64,24 +63,6 @@ public final class PinnedRelations implements RelationSource {
               }
             });
     return List.copyOf(pinned.values());
-  }
-
-  /** Returns whether a query reads one relation under several policies, because of view authors. */
-  public static boolean dependOnAuthors(Resolution resolution) {
-    Map<RelationName, Policy> policies = new LinkedHashMap<>();
-    for (Relation relation : of(resolution)) {
-      Policy policy =
-          relation.getPolicy().toBuilder()
-              .clearPrivileges()
-              .clearWritePolicies()
-              .clearHash()
-              .build();
-      Policy other = policies.put(RelationName.of(relation.getName()), policy);
-      if (other != null && !other.equals(policy)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static RelationName key(RelationName name) {

@@ -7,7 +7,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.meta.WritePolicies;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -97,13 +96,6 @@ public final class RelationResolver {
         .clearRelations()
         .addAllRelations(found.getRelationsList().stream().map(foreign::pin).toList())
         .build();
-  }
-
-  /** Returns whether the relation is a view whose authors limit unattended work. */
-  public boolean hasAuthors(Relation relation) {
-    return relation.getKind() == RelationKind.VIEW
-        && !relation.getMetadataLocation().isEmpty()
-        && !ViewAuthors.of(metadata.view(relation.getMetadataLocation()).properties()).isEmpty();
   }
 
   /** Returns the default source of relations. */

@@ -3,7 +3,6 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.filter.FilterPlan;
@@ -287,11 +286,6 @@ public final class DuckSessions implements SessionOpener {
   /** See {@link RelationResolver#lookUpPinned}. */
   public ResolveResponse lookUpPinned(Caller caller, List<RelationName> names) {
     return resolver.lookUpPinned(caller, names);
-  }
-
-  /** See {@link RelationResolver#hasAuthors}. */
-  public boolean hasAuthors(Relation relation) {
-    return resolver.hasAuthors(relation);
   }
 
   /** Empties the caches of manifests and views. */

@@ -1,6 +1,7 @@
 package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc.ComputeServiceBlockingStub;
 import dev.weir.contracts.engine.v1.Neighbour;
@@ -41,7 +42,6 @@ final class ComputeNodePool implements AutoCloseable {
     private final ManagedChannel channel;
     private ComputeNode registration;
     private int running;
-    private boolean ignoresAuthors;
 
     /**
      * When a call finds the node unreachable, this is set to the time of the node's latest lease
@@ -94,13 +94,6 @@ final class ComputeNodePool implements AutoCloseable {
 
     WriteServiceGrpc.WriteServiceStub writeStub() {
       return WriteServiceGrpc.newStub(state.channel).withInterceptors(token.clientInterceptor());
-    }
-
-    /** Excludes the node from the statements that depend on the authors of views. */
-    void markIgnoringAuthors() {
-      synchronized (ComputeNodePool.this) {
-        state.ignoresAuthors = true;
-      }
     }
 
     /** Marks the node as lost after a call found it unreachable or shutting down. */
@@ -171,7 +164,11 @@ final class ComputeNodePool implements AutoCloseable {
     try {
       List<ComputeNode> listed =
           meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS)
-              .listNodes(ListNodesRequest.newBuilder().setCluster(cluster).build())
+              .listNodes(
+                  ListNodesRequest.newBuilder()
+                      .setCluster(cluster)
+                      .setVersion(VersionCheck.VERSION)
+                      .build())
               .getNodesList();
       update(listed);
     } catch (StatusRuntimeException e) {
@@ -256,24 +253,11 @@ final class ComputeNodePool implements AutoCloseable {
     return assign(key, running -> Placement.chooseForWrite(key, running, slots));
   }
 
-  /** Assigns a statement to a node not known to ignore view authors; null if there is none. */
-  @Nullable Assignment chooseApplyingAuthors(String key) {
-    return assign(key, node -> !node.ignoresAuthors, running -> Placement.choose(key, running));
-  }
-
-  private @Nullable Assignment assign(
-      String key, Function<Map<String, Integer>, Optional<String>> placement) {
-    return assign(key, node -> true, placement);
-  }
-
   private synchronized @Nullable Assignment assign(
-      String key,
-      Predicate<NodeState> eligible,
-      Function<Map<String, Integer>, Optional<String>> placement) {
+      String key, Function<Map<String, Integer>, Optional<String>> placement) {
     Map<String, ComputeNode> accepting = Placement.bySlot(registrations(NodeState::isAccepting));
     Map<String, Integer> running = new HashMap<>();
     accepting.forEach((name, node) -> running.put(name, nodes.get(node.getId()).running));
-    running.keySet().removeIf(name -> !eligible.test(nodes.get(accepting.get(name).getId())));
     String name = placement.apply(running).orElse(null);
     if (name == null) {
       return null;

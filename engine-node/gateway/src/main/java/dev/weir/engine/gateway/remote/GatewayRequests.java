@@ -76,12 +76,6 @@ final class GatewayRequests {
     }
   }
 
-  /** Returns whether a response resolves a view whose authors limit this write. */
-  boolean isLimitedByAuthors(GatewayResponse response) {
-    return task.context().caller().unattended()
-        && response.getResolved().getRelationsList().stream().anyMatch(sessions::hasAuthors);
-  }
-
   private GatewayResponse.Builder respond(GatewayRequest request) {
     Caller caller = task.context().caller();
     GatewayResponse.Builder response = GatewayResponse.newBuilder();

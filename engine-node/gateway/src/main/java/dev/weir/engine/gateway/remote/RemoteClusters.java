@@ -82,8 +82,7 @@ public final class RemoteClusters implements Clusters {
    * @param access how to connect to the nodes
    * @param definitions the names and limits of the clusters
    * @param sessions resolves names for the nodes that run writes
-   * @param local runs health checks, and queries that no node supports, in this process; closed
-   *     with this object
+   * @param local runs health checks in this process; closed with this object
    * @param trino closed with this object
    * @param allocator allocates result batches
    */
@@ -127,7 +126,6 @@ public final class RemoteClusters implements Clusters {
             nodes,
             () -> definitions.limits(name).concurrentQueriesMax(),
             sessions,
-            local,
             admission::capacityChanged,
             allocator);
     return new Remote(new Cluster(name, admission, runner, accepting), nodes);

@@ -7,7 +7,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.WriteOutcome;
@@ -17,7 +16,6 @@ import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.task.AuthorSupport;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
@@ -36,7 +34,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -47,10 +44,7 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs queries and writes on the compute nodes of a cluster. A statement that needs {@link
- * AuthorSupport} moves to a node that has it, or else runs in the gateway. Thread-safe.
- */
+/** Runs queries and writes on the compute nodes of a cluster. Thread-safe. */
 final class RemoteRunner implements StatementRunner {
   /**
    * Time added to the query's deadline to form the gRPC deadline. The gateway normally cancels the
@@ -61,7 +55,6 @@ final class RemoteRunner implements StatementRunner {
   private final ComputeNodePool nodes;
   private final IntSupplier slots;
   private final DuckSessions sessions;
-  private final StatementRunner inGateway;
   private final Runnable onNodeLost;
   private final BufferAllocator allocator;
 
@@ -78,13 +71,11 @@ final class RemoteRunner implements StatementRunner {
       ComputeNodePool nodes,
       IntSupplier slots,
       DuckSessions sessions,
-      StatementRunner inGateway,
       Runnable onNodeLost,
       BufferAllocator allocator) {
     this.nodes = nodes;
     this.slots = slots;
     this.sessions = sessions;
-    this.inGateway = inGateway;
     this.onNodeLost = onNodeLost;
     this.allocator = allocator;
   }
@@ -96,21 +87,14 @@ final class RemoteRunner implements StatementRunner {
     if (assignment == null) {
       throw NodeLostException.none();
     }
-    while (assignment != null) {
-      try (ComputeNodePool.Assignment attempt = assignment;
-          ResultReader result = new ResultReader(allocator, sink)) {
-        run(task, watcher, attempt, result);
-        return;
-      } catch (AuthorSupport.MissingException outdated) {
-        assignment.markIgnoringAuthors();
-        assignment = nodes.chooseApplyingAuthors(key(task));
-      }
+    try (assignment;
+        ResultReader result = new ResultReader(allocator, sink)) {
+      run(task, watcher, assignment, result);
     }
-    inGateway.run(task.withCluster(null), watcher, sink);
   }
 
   @Override
-  public Optional<WriteOutcome> write(
+  public WriteOutcome write(
       WriteTask task,
       ClusterLimits limits,
       CommandRunner.Progress progress,
@@ -121,46 +105,15 @@ final class RemoteRunner implements StatementRunner {
     if (assignment == null) {
       throw NodeLostException.none();
     }
-    while (assignment != null) {
-      try {
-        return writeOn(assignment, task, limits, progress);
-      } catch (AuthorSupport.MissingException outdated) {
-        assignment.markIgnoringAuthors();
-        assignment = nodes.chooseApplyingAuthors(task.placementKey());
-      }
-    }
-    return Optional.empty();
-  }
-
-  private Optional<WriteOutcome> writeOn(
-      ComputeNodePool.Assignment assignment,
-      WriteTask task,
-      ClusterLimits limits,
-      CommandRunner.Progress progress)
-      throws NodeLostException, InterruptedException {
     RemoteWrite write = new RemoteWrite(task, new GatewayRequests(task, sessions), progress);
     try (assignment) {
-      return Optional.of(
-          write.run(
-              assignment
-                  .writeStub()
-                  .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
-              WriteMessages.start(task, limits.definition(), assignment.peer())));
+      return write.run(
+          assignment
+              .writeStub()
+              .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
+          WriteMessages.start(task, limits.definition(), assignment.peer()));
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw failure(e, assignment, false, write.isSuspected());
-      }
-      if (task.changes() != null) {
-        // A backlog can be larger than a gateway's memory, so it never runs there instead.
-        throw new WeirException(
-            ErrorCode.UNAVAILABLE,
-            "compute node "
-                + assignment.node()
-                + " is of a release that cannot apply streamed rows",
-            "The rows are applied when the upgrade of the cluster has finished.",
-            e);
-      }
-      return Optional.empty();
+      throw failure(e, assignment, false, write.isSuspected());
     }
   }
 
@@ -230,18 +183,11 @@ final class RemoteRunner implements StatementRunner {
     try {
       watcher.canceller().enterSession(() -> call.cancel(null));
       watcher.dispatched();
-      AuthorSupport authors = new AuthorSupport();
       Iterator<RunEvent> events =
           assignment
               .stub()
-              .withInterceptors(authors.clientInterceptor())
               .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS)
               .run(TaskMessages.message(task, assignment.peer()));
-      if (events.hasNext()
-          && !authors.isConfirmed()
-          && PinnedRelations.dependOnAuthors(task.resolution())) {
-        throw new AuthorSupport.MissingException();
-      }
       if (!read(events, watcher, result, progress)) {
         throw nodeLost(
             assignment,
@@ -281,9 +227,7 @@ final class RemoteRunner implements StatementRunner {
           return true;
         }
         case FAILURE -> throw TaskMessages.failure(event.getFailure());
-        case EVENT_NOT_SET -> {
-          // Ignore event types added by a later release.
-        }
+        case EVENT_NOT_SET -> throw new IllegalStateException("the node sent an empty event");
       }
     }
     return false;
@@ -327,7 +271,7 @@ final class RemoteRunner implements StatementRunner {
               "the query exceeded its deadline",
               "Read less data, or increase the statement timeout.",
               e);
-      case RESOURCE_EXHAUSTED, UNIMPLEMENTED, INVALID_ARGUMENT ->
+      case RESOURCE_EXHAUSTED, INVALID_ARGUMENT ->
           new WeirException(
               ErrorCode.INTERNAL,
               "protocol error between this gateway and compute node "

@@ -1,7 +1,5 @@
 package dev.weir.engine.gateway.remote;
 
-import dev.weir.contracts.engine.v1.GatewayRequest;
-import dev.weir.contracts.engine.v1.GatewayResponse;
 import dev.weir.contracts.engine.v1.WriteEvent;
 import dev.weir.contracts.engine.v1.WriteInput;
 import dev.weir.contracts.engine.v1.WriteProgress;
@@ -10,7 +8,6 @@ import dev.weir.contracts.engine.v1.WriteStart;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteTask;
-import dev.weir.engine.task.AuthorSupport;
 import dev.weir.engine.task.wire.ApplyMessages;
 import dev.weir.engine.task.wire.TaskMessages;
 import dev.weir.engine.task.wire.WriteMessages;
@@ -33,7 +30,6 @@ final class RemoteWrite {
   private final WriteTask task;
   private final GatewayRequests requests;
   private final Progress progress;
-  private final AuthorSupport authors = new AuthorSupport();
 
   /** Holds few events, because the node waits for the response to each request. */
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
@@ -56,12 +52,10 @@ final class RemoteWrite {
    * Runs the write.
    *
    * @throws StatusRuntimeException if the call failed; no rows were changed
-   * @throws AuthorSupport.MissingException if the node cannot run this write; no rows were changed
    * @throws InterruptedException if the write was cancelled; no rows were changed
    */
   WriteOutcome run(WriteServiceStub stub, WriteStart start) throws InterruptedException {
-    ClientCallStreamObserver<WriteInput> call =
-        open(stub.withInterceptors(authors.clientInterceptor()));
+    ClientCallStreamObserver<WriteInput> call = open(stub);
     try {
       call.onNext(WriteInput.newBuilder().setStart(start).build());
       return serve(call);
@@ -118,14 +112,6 @@ final class RemoteWrite {
     }
   }
 
-  private GatewayResponse respond(GatewayRequest request) {
-    GatewayResponse response = requests.serve(request);
-    if (!authors.isConfirmed() && requests.isLimitedByAuthors(response)) {
-      throw new AuthorSupport.MissingException();
-    }
-    return response;
-  }
-
   private WriteOutcome serve(ClientCallStreamObserver<WriteInput> call)
       throws InterruptedException {
     while (true) {
@@ -136,7 +122,8 @@ final class RemoteWrite {
       }
       switch (event.getEventCase()) {
         case REQUEST ->
-            call.onNext(WriteInput.newBuilder().setResponse(respond(event.getRequest())).build());
+            call.onNext(
+                WriteInput.newBuilder().setResponse(requests.serve(event.getRequest())).build());
         case QUEUED -> {
           progress.queued();
           progress.waiting(() -> TaskMessages.queueWait(event.getQueued()));
@@ -155,9 +142,7 @@ final class RemoteWrite {
           return WriteMessages.outcome(event.getDone());
         }
         case FAILURE -> throw TaskMessages.failure(event.getFailure());
-        case EVENT_NOT_SET -> {
-          // Ignore event types added by a later release.
-        }
+        case EVENT_NOT_SET -> throw new IllegalStateException("the node sent an empty event");
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -48,7 +49,7 @@ public final class GatewayRpcServer implements AutoCloseable {
    *
    * @param token the internal token that callers must present
    * @param rows null to omit the streaming API
-   * @param others additional internal services to expose
+   * @param others additional internal services, which every version may call
    * @throws WeirException PORT_IN_USE
    */
   public static GatewayRpcServer open(
@@ -59,6 +60,8 @@ public final class GatewayRpcServer implements AutoCloseable {
       @Nullable RowStreams rows,
       BindableService... others) {
     GatewayRpcService queries = new GatewayRpcService(gateway, uploads);
+    List<BindableService> services =
+        rows == null ? List.of(queries) : List.of(queries, new RowRpcService(rows, queries));
     NettyServerBuilder server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(listen.host(), listen.port()),
@@ -68,10 +71,7 @@ public final class GatewayRpcServer implements AutoCloseable {
             .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
             .intercept(GrpcTracing.INTERNAL_SERVER)
             .intercept(token.serverInterceptor())
-            .addService(queries);
-    if (rows != null) {
-      server.addService(new RowRpcService(rows, queries));
-    }
+            .fallbackHandlerRegistry(VersionCheck.registryOf(services));
     List.of(others).forEach(server::addService);
     try {
       return new GatewayRpcServer(server.build().start(), queries);

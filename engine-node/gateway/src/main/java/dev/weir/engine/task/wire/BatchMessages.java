@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.VectorUnloader;
@@ -72,13 +70,6 @@ public final class BatchMessages {
       MessageSerializer.serialize(new WriteChannel(Channels.newChannel(out)), buffers);
       pieces.accept(piece.toByteString());
     }
-  }
-
-  /** Like {@link #send}, but returns the message in one piece. */
-  public static ByteString whole(VectorSchemaRoot batch) throws IOException {
-    List<ByteString> pieces = new ArrayList<>();
-    send(batch, pieces::add);
-    return ByteString.copyFrom(pieces);
   }
 
   public static Schema schema(ByteString message) throws IOException {

@@ -2,6 +2,7 @@ package dev.weir.engine.task.wire;
 
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.tracing.GrpcTracing;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -17,10 +18,7 @@ public final class NodeChannels {
    */
   private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
-  /**
-   * Maximum size of a message from a compute node. Large because a node of an earlier release sends
-   * a result row of any size in one message.
-   */
+  /** Maximum size of a message from a compute node. */
   private static final int MESSAGE_BYTES_MAX = 1 << 30;
 
   private NodeChannels() {}
@@ -40,7 +38,7 @@ public final class NodeChannels {
                 ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECT_TIMEOUT.toMillis())
             .keepAliveTime(KeepAlive.PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-            .intercept(GrpcTracing.CLIENT)
+            .intercept(GrpcTracing.CLIENT, VersionCheck.CLIENT)
             .maxInboundMessageSize(MESSAGE_BYTES_MAX);
     if (tls != null) {
       channel.overrideAuthority(name);

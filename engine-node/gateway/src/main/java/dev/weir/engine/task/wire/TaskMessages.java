@@ -55,7 +55,6 @@ public final class TaskMessages {
             .setQueryId(context.queryId())
             .setCaller(message(context.caller()))
             .setSql(request.sql())
-            .setAcceptsBatchPieces(true)
             .setBackground(context.isBackground())
             .addAllParameters(TaskValues.messages(request.parameters()))
             .setDefaultNamespace(context.defaultNamespace())
@@ -154,22 +153,12 @@ public final class TaskMessages {
   public static WeirException failure(Failure message) {
     Position at = message.getPosition();
     return new WeirException(
-        code(message.getCode()),
+        ErrorCode.valueOf(message.getCode()),
         message.getMessage(),
         message.hasHint() ? message.getHint() : null,
         message.hasPosition()
             ? new SourcePosition(at.getLine(), at.getColumn(), at.getLength())
             : null,
         null);
-  }
-
-  private static ErrorCode code(String name) {
-    for (ErrorCode code : ErrorCode.values()) {
-      if (code.name().equals(name)) {
-        return code;
-      }
-    }
-    // The code is unknown, so it comes from a node of a later release.
-    return ErrorCode.INTERNAL;
   }
 }

@@ -14,9 +14,7 @@ import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VectorLoader;
 import org.apache.arrow.vector.VectorSchemaRoot;
-import org.apache.arrow.vector.ipc.message.ArrowMessage;
 import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
-import org.apache.arrow.vector.ipc.message.MessageSerializer;
 import org.junit.jupiter.api.Test;
 
 class BatchMessagesTest {
@@ -34,15 +32,8 @@ class BatchMessagesTest {
       List<ByteString> pieces = new ArrayList<>();
 
       BatchMessages.send(row, pieces::add);
-      ByteString whole = BatchMessages.whole(row);
       row.clear();
 
-      // A gateway of an earlier release reads one message in this way.
-      try (ArrowMessage batch =
-          MessageSerializer.deserializeMessageBatch(
-              BatchMessages.channel(whole.newInput()), allocator)) {
-        assertThat(batch.computeBodyLength()).isGreaterThan(value.length);
-      }
       assertThat(pieces).hasSize(2);
       assertThat(assembler.add(pieces.getFirst())).isNull();
       try (ArrowRecordBatch batch = assembler.add(pieces.getLast())) {
