@@ -350,6 +350,9 @@
     <allow pkg="dev.weir.(build|e2e)" regex="true"/>
     <allow pkg="io.fabric8.kubernetes"/>
     <allow pkg="(org.(apache.commons.compress|bouncycastle|tukaani.xz))" regex="true"/>
+    <subpackage name="cluster.build">
+      <allow class="org.junit.jupiter.api.Assumptions.assumeTrue"/>
+    </subpackage>
     <subpackage name="stack">
       <allow pkg="(dev.weir.dist|picocli)" regex="true"/>
     </subpackage>

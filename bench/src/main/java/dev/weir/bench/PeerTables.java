@@ -36,8 +36,7 @@ public record PeerTables(BenchRun run, Map<String, Path> files) {
    */
   public PythonPeer openClickHouse() throws IOException {
     String version = String.join(" ", PythonPeer.PACKAGES.get("clickhouse"));
-    return PythonPeer.startClickHouse(
-        run.cache(), copy("clickhouse", version, this::loadClickHouse));
+    return PythonPeer.startClickHouse(copy("clickhouse", version, this::loadClickHouse));
   }
 
   private Path copy(String engine, String version, DirectoryCache.Generator load)
@@ -59,7 +58,7 @@ public record PeerTables(BenchRun run, Map<String, Path> files) {
   private void loadClickHouse(Path folder) throws IOException, SQLException {
     run.report().progress("loading ClickHouse's tables (once)");
     try (DuckPeer duck = new DuckPeer(run.allocator());
-        PythonPeer peer = PythonPeer.startClickHouse(run.cache(), folder)) {
+        PythonPeer peer = PythonPeer.startClickHouse(folder)) {
       for (Map.Entry<String, Path> table : files.entrySet()) {
         String name = table.getKey();
         String columns =

@@ -1,7 +1,7 @@
 package dev.weir.bench.data;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.weir.build.PythonVersion;
+import dev.weir.build.VirtualEnvironments;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,12 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Generates the TPC-DS tables and queries. It installs an old release of DuckDB's Python package in
- * a virtual environment, because that release bundles the data generator and the queries.
- */
+/** Generates the TPC-DS tables and queries with DuckDB's Python package and TPC-DS extension. */
 public final class TpcdsData {
-  private static final String GENERATOR = "duckdb==0.8.1";
+  private static final String GENERATOR = "duckdb==2.0.0\nduckdb-extension-tpcds==2.0.0\n";
   private static final int SECONDS_MAX = 900;
   private static final String QUERIES = "queries.json";
 
@@ -31,8 +28,10 @@ public final class TpcdsData {
    */
   private static final String SCRIPT =
       """
-      import duckdb, json, sys
+      import duckdb, duckdb_extension_tpcds, json, pathlib, sys
+      extension = next(pathlib.Path(duckdb_extension_tpcds.__path__[0]).rglob("*.duckdb_extension"))
       database = duckdb.connect()
+      database.load_extension(str(extension))
       database.execute("CALL dsdgen(sf=" + sys.argv[1] + ")")
       database.execute("ALTER TABLE customer RENAME TO " + sys.argv[2])
       for (table,) in database.execute("SELECT table_name FROM duckdb_tables()").fetchall():
@@ -81,10 +80,7 @@ public final class TpcdsData {
         "tpcds-sf" + scaleFactor,
         GENERATOR + " " + scaleFactor + SCRIPT,
         folder -> {
-          Path python =
-              Venv.directory(cache, PythonVersion.LEGACY, List.of(GENERATOR))
-                  .resolve("bin")
-                  .resolve("python");
+          Path python = VirtualEnvironments.python(GENERATOR);
           ExternalCommand.run(
               folder, SECONDS_MAX, List.of(python.toString(), "-c", SCRIPT, scaleFactor, CUSTOMER));
         });
@@ -96,11 +92,7 @@ public final class TpcdsData {
         JsonMappers.STRICT.readValue(
             Files.readAllBytes(folder.resolve(QUERIES)),
             new TypeReference<LinkedHashMap<String, String>>() {});
-    queries.replaceAll(
-        (name, text) ->
-            // One TPC-DS query uses AT as a table alias. Rename the alias, because AT is a keyword
-            // in current DuckDB.
-            text.replace(") AT,", ") AS am,").replaceAll("(?i)\\bcustomer\\b", CUSTOMER));
+    queries.replaceAll((name, text) -> text.replaceAll("(?i)\\bcustomer\\b", CUSTOMER));
     return queries;
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.bench.data;
 
-import dev.weir.build.PythonVersion;
+import dev.weir.build.VirtualEnvironments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class TpchData {
         "tpch-sf" + scaleFactor,
         GENERATOR + " " + scaleFactor,
         folder -> {
-          Path generator = venv(cache).resolve("bin").resolve("tpchgen-cli");
+          Path generator = VirtualEnvironments.python(GENERATOR).resolveSibling("tpchgen-cli");
           List<String> command = new ArrayList<>();
           command.add(generator.toString());
           command.addAll(List.of("parquet", "-s", scaleFactor, "-o", folder.toString()));
@@ -59,9 +59,5 @@ public final class TpchData {
     Map<String, Path> files = new TreeMap<>();
     PRIMARY_KEYS.keySet().forEach(table -> files.put(table, directory.resolve(table + ".parquet")));
     return files;
-  }
-
-  private static Path venv(DirectoryCache cache) throws IOException {
-    return Venv.directory(cache, PythonVersion.CURRENT, List.of(GENERATOR));
   }
 }

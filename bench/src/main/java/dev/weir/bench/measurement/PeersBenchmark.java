@@ -15,6 +15,7 @@ import dev.weir.bench.peer.PythonPeer;
 import dev.weir.bench.peer.PythonPeer.Outcome;
 import dev.weir.bench.weir.WeirInstance;
 import dev.weir.bench.weir.WeirSettings;
+import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,8 +69,8 @@ public final class PeersBenchmark implements Benchmark {
     List<Comparison> comparisons = new ArrayList<>();
     for (String engine : new TreeSet<>(PythonPeer.PACKAGES.keySet())) {
       try {
-        comparisons.add(new Comparison(engine, PythonPeer.start(run.cache(), engine, files)));
-      } catch (IOException unavailable) {
+        comparisons.add(new Comparison(engine, PythonPeer.start(engine, files)));
+      } catch (IOException | WeirException unavailable) {
         String reason = String.valueOf(unavailable.getMessage()).lines().findFirst().orElse("");
         run.report().add(BenchResult.notMeasured("TPC-H against " + engine, reason));
       }

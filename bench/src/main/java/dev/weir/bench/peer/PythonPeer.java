@@ -2,9 +2,7 @@ package dev.weir.bench.peer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.bench.data.DirectoryCache;
-import dev.weir.bench.data.Venv;
-import dev.weir.build.PythonVersion;
+import dev.weir.build.VirtualEnvironments;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -60,30 +58,22 @@ public final class PythonPeer implements AutoCloseable {
    * @param engine a key of {@link #PACKAGES}
    * @param tables Parquet file by table name
    */
-  public static PythonPeer start(DirectoryCache cache, String engine, Map<String, Path> tables)
-      throws IOException {
-    return start(cache, engine, tables, Map.of());
+  public static PythonPeer start(String engine, Map<String, Path> tables) throws IOException {
+    return start(engine, tables, Map.of());
   }
 
   /** Starts ClickHouse on its own storage, in a new or existing directory. */
-  public static PythonPeer startClickHouse(DirectoryCache cache, Path storage) throws IOException {
-    return start(cache, "clickhouse", Map.of(), Map.of("PEER_STORAGE", storage.toString()));
+  public static PythonPeer startClickHouse(Path storage) throws IOException {
+    return start("clickhouse", Map.of(), Map.of("PEER_STORAGE", storage.toString()));
   }
 
   private static PythonPeer start(
-      DirectoryCache cache,
-      String engine,
-      Map<String, Path> tables,
-      Map<String, String> environment)
-      throws IOException {
+      String engine, Map<String, Path> tables, Map<String, String> environment) throws IOException {
+    Path python = VirtualEnvironments.python(String.join("\n", PACKAGES.get(engine)));
     Path script = Files.createTempFile("weir-bench-peers", ".py");
     try (InputStream text = PythonPeer.class.getResourceAsStream("/dev/weir/bench/peers.py")) {
       Files.write(script, text.readAllBytes());
     }
-    Path python =
-        Venv.directory(cache, PythonVersion.CURRENT, PACKAGES.get(engine))
-            .resolve("bin")
-            .resolve("python");
     List<String> command = new ArrayList<>(List.of(python.toString(), script.toString(), engine));
     tables.forEach((table, file) -> command.add(table + "=" + file));
     ProcessBuilder builder = new ProcessBuilder(command);

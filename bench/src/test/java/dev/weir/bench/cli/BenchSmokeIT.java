@@ -1,9 +1,12 @@
 package dev.weir.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.bench.BenchReport;
 import dev.weir.bench.BenchResult;
+import dev.weir.build.HostCommand;
+import dev.weir.build.VirtualEnvironments;
 import dev.weir.storage.TestingDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -11,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +23,13 @@ import picocli.CommandLine;
 /** Smoke-tests the benchmarks at a tiny scale, ignoring timings. */
 @Tag("long")
 class BenchSmokeIT {
+  @BeforeAll
+  static void requirePython() {
+    String interpreter = VirtualEnvironments.INTERPRETER;
+    assumeTrue(
+        HostCommand.exists(interpreter), "NOT TESTED: " + interpreter + " is not on the PATH");
+  }
+
   @Test
   void shouldRunLoadWriteStreamAndTpchBenchmarks() throws Exception {
     BenchReport report =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.build.HostCommand;
-import dev.weir.build.PythonVersion;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +17,7 @@ final class DbtBuilds {
   private DbtBuilds() {}
 
   static void buildTwice(AcceptanceSuite suite) throws Exception {
-    Path python =
-        PythonEnvironment.python(
-            PythonVersion.LEGACY, Files.readString(PROJECT.resolve("requirements.txt")));
+    Path python = PythonEnvironment.python(Files.readString(PROJECT.resolve("requirements.txt")));
     HostCommand build =
         HostCommand.of(
                 python.toString(), "-c", "from dbt.cli.main import cli; cli()", "build", "--quiet")

@@ -1,7 +1,6 @@
 package dev.weir.e2e.standalone;
 
 import dev.weir.build.HostCommand;
-import dev.weir.build.PythonVersion;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,7 @@ final class DbtExample {
   /** Returns a Python that has dbt and its adapter test suites, installing them on first use. */
   static HostCommand python() throws IOException {
     String requirements = Files.readString(EXAMPLE.resolve("requirements.txt")) + TEST_PACKAGES;
-    return HostCommand.of(PythonEnvironment.python(PythonVersion.LEGACY, requirements).toString());
+    return HostCommand.of(PythonEnvironment.python(requirements).toString());
   }
 
   /** Copies the example, and returns the command that runs dbt on the copy. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.build.BuildCache;
 import dev.weir.build.HostCommand;
 import dev.weir.build.InputHash;
-import dev.weir.build.PythonVersion;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,12 +88,10 @@ final class PostgresClients {
 
   /** Runs a script in the environment that a requirements file among the resources defines. */
   String python(String requirements, String code, String... arguments) throws IOException {
-    return python(PythonVersion.CURRENT, requirements, code, arguments);
+    return python(PythonEnvironment.python(resource(requirements)), code, arguments);
   }
 
-  String python(PythonVersion version, String requirements, String code, String... arguments)
-      throws IOException {
-    Path python = PythonEnvironment.python(version, resource(requirements));
+  String python(Path python, String code, String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(List.of("env", "PGPORT=" + weir.postgresPort(), python.toString()));
     command.add(Files.writeString(Files.createTempFile(folder, "client", ".py"), code).toString());

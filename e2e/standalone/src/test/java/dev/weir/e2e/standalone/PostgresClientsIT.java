@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.build.HostCommand;
-import dev.weir.build.PythonVersion;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
+import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -263,10 +263,11 @@ class PostgresClientsIT {
     Optional<String> chromium =
         Stream.of("chromium-headless-shell", "chromium").filter(HostCommand::exists).findFirst();
     assumeTrue(chromium.isPresent(), "NOT TESTED: there is no Chromium for Superset");
+    // Superset pins releases of NumPy, pandas and PyArrow that have no wheels for a current Python.
+    Path python = PythonEnvironment.python("python3.11", resource("superset-requirements.txt"));
     String output =
         clients.python(
-            PythonVersion.LEGACY,
-            "superset-requirements.txt",
+            python,
             resource("superset_session.py"),
             Files.createDirectory(folder.resolve("superset")).toString(),
             chromium.orElseThrow(),

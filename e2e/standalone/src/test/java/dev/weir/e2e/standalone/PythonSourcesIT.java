@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** Lints and type-checks the Python scripts of the end-to-end tests. */
-@DisabledIfEnvironmentVariable(named = "WEIR_SKIP_PYTHON", matches = "1")
 class PythonSourcesIT {
   private static final String TOOLS = "ruff==0.17.9\nty==1.6.0\n";
 

@@ -1,18 +1,13 @@
 package dev.weir.e2e.cluster.build;
 
-import dev.weir.build.BuildCache;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.weir.build.HostCommand;
-import dev.weir.build.InputHash;
-import dev.weir.build.PythonVersion;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.weir.build.VirtualEnvironments;
 import java.nio.file.Path;
-import java.time.Duration;
 
-/** A Python virtual environment with pinned packages, in the user's build cache. */
+/** The Python environment of a test. A missing interpreter aborts the test. */
 public final class PythonEnvironment {
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
   private PythonEnvironment() {}
 
   /**
@@ -21,26 +16,13 @@ public final class PythonEnvironment {
    * @param requirements the content of a requirements file
    */
   public static Path python(String requirements) {
-    return python(PythonVersion.CURRENT, requirements);
+    return python(VirtualEnvironments.INTERPRETER, requirements);
   }
 
-  /** Like {@link #python(String)}, with a given Python release. */
-  public static Path python(PythonVersion version, String requirements) {
-    InputHash hash = new InputHash().add(version.number()).add(requirements);
-    // Each set of requirements has its own name, so that the cache does not evict one for another.
-    return BuildCache.ofUser()
-        .require("python-" + hash.value(), hash, target -> install(target, version, requirements))
-        .resolve("bin/python");
-  }
-
-  private static void install(Path target, PythonVersion version, String requirements)
-      throws IOException {
-    version.createEnvironment(target);
-    Path list = Files.writeString(target.resolve("requirements.txt"), requirements);
-    HostCommand.of(target.resolve("bin/python").toString(), "-m", "pip", "install", "--quiet")
-        // Tests import few of the modules, and Python compiles those on first use.
-        .and("--no-compile", "-r", list.toString())
-        .within(TIMEOUT)
-        .run("install Python packages");
+  /** Like {@link #python(String)}, for a client that needs another interpreter. */
+  public static Path python(String interpreter, String requirements) {
+    assumeTrue(
+        HostCommand.exists(interpreter), "NOT TESTED: " + interpreter + " is not on the PATH");
+    return VirtualEnvironments.python(interpreter, requirements);
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.e2e.cluster.local;
 
 import dev.weir.build.BuildCache;
 import dev.weir.build.HostCommand;
+import dev.weir.build.VirtualEnvironments;
 import dev.weir.e2e.cluster.ClusterSpec;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import java.io.IOException;
@@ -23,6 +24,7 @@ public final class HostPrerequisites {
   /** Describes each missing prerequisite for running nodes with real pods. Empty if all are met. */
   public static List<String> missingForNodes() {
     List<String> missing = new ArrayList<>(missingForControlPlane());
+    missing.addAll(missingForClients());
     if (!isRoot()) {
       missing.add("root: nodes need namespaces, mounts and cgroups (run it with sudo)");
     }
@@ -66,9 +68,9 @@ public final class HostPrerequisites {
     if (!ClusterBinaries.hasPrebuiltClients()) {
       return missingForExecutables("kubectl", "helm");
     }
-    return HostCommand.exists("python3") || isBuilt("clients")
+    return HostCommand.exists(VirtualEnvironments.INTERPRETER) || isBuilt("clients")
         ? List.of()
-        : List.of("python3 with venv, to fetch kubectl and Helm once (Debian: python3-venv)");
+        : List.of(VirtualEnvironments.INTERPRETER + " on the PATH, to fetch kubectl and Helm once");
   }
 
   static boolean isRoot() {
