@@ -12,7 +12,6 @@ import dev.weir.engine.compute.ComputeServer;
 import dev.weir.engine.compute.GatewayCatalog;
 import dev.weir.engine.compute.GatewayMeta;
 import dev.weir.engine.compute.NodeWrites;
-import dev.weir.engine.compute.ParsedQueryCache;
 import dev.weir.engine.compute.PeerCacheClient;
 import dev.weir.engine.compute.TableAffinity;
 import dev.weir.engine.task.EngineMetrics;
@@ -87,23 +86,18 @@ public final class ComputeNode implements AutoCloseable {
               new GatewayCatalog(dependencies.io(), components.metadata()),
               components.sessions(),
               dependencies.metrics());
-      ParsedQueryCache queries =
-          new ParsedQueryCache(components.parser(), config.caches().statementBytesMax());
       ComputeServer server =
           ComputeServer.open(
               config,
               compute,
-              queries::parse,
+              components.queries()::parse,
               components.sessions(),
               components.newRunner(),
               components.newNodeOverflow(),
               writes,
               components::readFile,
               components::cacheUsage,
-              () -> {
-                queries.clear();
-                return components.releaseMemory();
-              },
+              components::releaseMemory,
               dependencies.meta(),
               dependencies.token());
       EngineMetrics.watchStandby(dependencies.metrics(), server::isInStandby);

@@ -5,6 +5,7 @@ import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.ParsedQueryCache;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.postgres.PostgresRewriter;
 import dev.weir.engine.analyzer.postgres.StatementTranslator;
@@ -65,6 +66,7 @@ final class EngineComponents implements AutoCloseable {
   private final EngineConfig config;
   private final DuckEngine duck;
   private final StatementParser parser;
+  private final ParsedQueryCache queries;
   private final IcebergMetadataCache metadata;
   private final DuckSessions sessions;
   private final BytesReadEstimator bytesRead;
@@ -79,6 +81,7 @@ final class EngineComponents implements AutoCloseable {
       EngineConfig config,
       DuckEngine duck,
       StatementParser parser,
+      ParsedQueryCache queries,
       IcebergMetadataCache metadata,
       DuckSessions sessions,
       BytesReadEstimator bytesRead,
@@ -90,6 +93,7 @@ final class EngineComponents implements AutoCloseable {
     this.config = config;
     this.duck = duck;
     this.parser = parser;
+    this.queries = queries;
     this.metadata = metadata;
     this.sessions = sessions;
     this.bytesRead = bytesRead;
@@ -134,6 +138,7 @@ final class EngineComponents implements AutoCloseable {
     DataFileLocator locator = directory == null ? cache.get() : new LocalStoreLocator(store, cache);
     StatementParser parser = new StatementParser(duck, FunctionPolicy.standard()).withMacros();
     EngineConfig.Caches caches = config.caches();
+    ParsedQueryCache queries = new ParsedQueryCache(parser, caches.statementBytesMax());
     FilePlanner planner = new FilePlanner(io, caches.manifestFilesMax());
     ParquetScans scans =
         new ParquetScans(
@@ -154,7 +159,7 @@ final class EngineComponents implements AutoCloseable {
     DuckSessions sessions =
         new DuckSessions(
             duck,
-            parser::parse,
+            queries::parse,
             new RelationResolver(relations, metadata, parser, config.statement(), foreign),
             planner,
             new PolicyExpressions(parser.withoutMacros()),
@@ -170,7 +175,8 @@ final class EngineComponents implements AutoCloseable {
     TablePrefetcher load = new TablePrefetcher(metadata, planner, locator, metrics);
     Rollups rollups = new Rollups(config.rollupFolder(), caches, metrics);
     return new EngineComponents(
-        config, duck, parser, metadata, sessions, bytesRead, locator, foreign, hot, rollups, load);
+        config, duck, parser, queries, metadata, sessions, bytesRead, locator, foreign, hot,
+        rollups, load);
   }
 
   /**
@@ -234,6 +240,10 @@ final class EngineComponents implements AutoCloseable {
     return parser;
   }
 
+  ParsedQueryCache queries() {
+    return queries;
+  }
+
   IcebergMetadataCache metadata() {
     return metadata;
   }
@@ -267,6 +277,7 @@ final class EngineComponents implements AutoCloseable {
    * @return false if DuckDB is in use, so that its buffers were not released
    */
   boolean releaseMemory() {
+    queries.clear();
     metadata.clear();
     foreign.clear();
     sessions.clearCaches();

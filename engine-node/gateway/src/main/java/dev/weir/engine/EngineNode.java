@@ -161,6 +161,7 @@ public final class EngineNode implements AutoCloseable {
         new SqlGateway(
             config,
             components.parser(),
+            components.queries(),
             components.newTranslator(),
             dependencies.models(),
             components.sessions(),

@@ -69,8 +69,12 @@ public final class EditedText {
 
   /** Applies further edits to the edited text. Positions still map back to the first original. */
   public EditedText then(List<Edit> further) {
-    EditedText next = of(text, further);
-    return new EditedText(next.text, next.edits, this);
+    return then(of(text, further));
+  }
+
+  /** Like {@link #then(List)}, for edits that have been applied to a text with these positions. */
+  public EditedText then(EditedText next) {
+    return new EditedText(next.text, next.edits, next.base == null ? this : then(next.base));
   }
 
   /**

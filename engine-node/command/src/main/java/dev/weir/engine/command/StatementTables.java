@@ -123,6 +123,12 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
       return null;
     }
     ComposedSql query = new ComposedSql();
+    if (statement.execution().queryOnTrino()
+        && sources.with() == null
+        && sources.expressions().size() == 1) {
+      // This is the text that an INSERT or CREATE TABLE AS runs, so it is parsed only once.
+      return query.add(sources.expressions().getFirst()).text();
+    }
     if (sources.with() != null) {
       query.add(sources.with().clause());
     }

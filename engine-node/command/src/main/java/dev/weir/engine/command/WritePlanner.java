@@ -7,7 +7,6 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Origin;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.ExportCommand;
@@ -70,15 +69,13 @@ final class WritePlanner {
   /**
    * Plans a write as a task. Returns empty if it needs no compute node, which includes a write that
    * its executor is certain to refuse.
+   *
+   * @param context has the text of the command, which the node receives instead of the command
    */
   Optional<WriteTask> plan(
       WriteCommand command, TableIdentifier table, boolean replace, QueryContext context) {
     List<Upload> files = uploadsOf(command, context);
     if (command instanceof DataCommand.Truncate || isSmallInsert(command, context, files)) {
-      return Optional.empty();
-    }
-    // The compute node parses the statement's text, so it cannot run a derived command.
-    if (CommandParser.parse(context.request().sql()).filter(command::equals).isEmpty()) {
       return Optional.empty();
     }
     Optional<Relation> existing = access.find(table, context);

@@ -24,19 +24,20 @@ import org.apache.iceberg.catalog.TableIdentifier;
 record AssignmentCatalog(
     QueryContext context,
     boolean trino,
-    DialectTranslator dialects,
+    StatementRewrites rewrites,
+    StatementCache statements,
     CommandRunner commands,
     Function<QueryContext, StatementDescription> describer)
     implements Assignments.Catalog {
   @Override
   public List<ResultColumn> listTargets() {
     context.caller().requireNoViewer();
-    return dialects.apply(context.request(), trino, this::listTranslatedTargets);
+    return rewrites.translate(context.request(), trino, this::listTranslatedTargets);
   }
 
   private List<ResultColumn> listTranslatedTargets(QueryRequest request) {
     TableIdentifier table =
-        switch (commands.parse(request.sql()).orElseThrow()) {
+        switch (statements.findCommand(request.sql()).orElseThrow()) {
           case DataCommand change -> change.table();
           case ColumnCommand change -> change.table();
           case TableCommand.AlterIfExists alter -> alter.name();

@@ -4,10 +4,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ModelCatalog;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlModel;
 import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.model.ModelExpansion;
 import dev.weir.engine.analyzer.model.ModelQueries;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -15,55 +13,44 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.sql.EditedText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Replaces the models in a request with SQL over their tables. Every later step, including the
- * result cache and the compute node, sees only that SQL. Thread-safe.
- */
+/** Replaces the models in a request with SQL over their tables. Thread-safe. */
 final class ModelExpander {
   private final ModelCatalog models;
   private final StatementParser parser;
-  private final CommandRunner commands;
+  private final StatementCache statements;
   private final SessionOpener sessions;
   private final int charsMax;
 
   ModelExpander(
       ModelCatalog models,
       StatementParser parser,
-      CommandRunner commands,
+      StatementCache statements,
       SessionOpener sessions,
       int charsMax) {
     this.models = models;
     this.parser = parser.allowing(ModelExpansion.FUNCTIONS);
-    this.commands = commands;
+    this.statements = statements;
     this.sessions = sessions;
     this.charsMax = charsMax;
   }
 
-  /** Returns whether a statement is a query that can be parsed only after its expansion. */
-  boolean isQueryOnModel(String sql) {
-    return ModelQueries.mayOccurIn(sql) && commands.parse(sql).isEmpty();
-  }
-
-  /**
-   * Applies an action to the expanded request, and explains its failure in terms of the statement
-   * that the user wrote.
-   */
-  <T> T apply(QueryContext context, boolean trino, Function<QueryContext, T> action) {
-    String sql = context.request().sql();
+  RewrittenRequest expand(RewrittenRequest current, QueryContext submitted) {
+    String sql = current.sql();
     if (!ModelQueries.mayOccurIn(sql)) {
-      return action.apply(context);
+      return current;
     }
-    Optional<Command> command = commands.parse(sql);
+    QueryContext context = submitted.withRequest(current.request());
+    Optional<Command> command = statements.findCommand(sql);
     List<String> texts = command.map(one -> ModelQueries.listIn(one, sql)).orElse(List.of(sql));
-    if (trino && !texts.isEmpty()) {
+    if (current.trino() && !texts.isEmpty()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "models cannot be queried on the Trino cluster " + context.request().cluster(),
@@ -78,35 +65,30 @@ final class ModelExpander {
             name -> loaded.computeIfAbsent(name, key -> models.load(context.request(), key)),
             table -> listColumns(context, table));
     if (expansion.parts().isEmpty()) {
-      return action.apply(context);
+      return current;
     }
     requireSmall(expansion);
     boolean onlyModels = command.isEmpty() && queries.getFirst().tables().isEmpty();
     List<String> targets = loaded.keySet().stream().map(SqlModel::filterTarget).toList();
-    QueryRequest expanded =
-        context
-            .request()
-            .withSql(expansion.text())
-            .withFilters(
-                context.request().filters().stream()
-                    .filter(filter -> !targets.contains(filter.table()))
-                    .toList())
-            .withCaller(findReader(context, expansion, onlyModels));
-    try {
-      return action.apply(context.withRequest(expanded));
-    } catch (WeirException e) {
-      WeirException explained =
-          e.code() == ErrorCode.COLUMN_NOT_FOUND
-              ? expansion.explainMissingColumn(
-                  e, table -> listReadableColumns(context.withRequest(expanded), table))
-              : e;
-      throw new WeirException(
-          e.code(),
-          String.valueOf(explained.getMessage()),
-          explained.hint(),
-          expansion.toOriginal(e.position()),
-          e);
-    }
+    RewrittenRequest expanded =
+        current
+            .withSettings(
+                context
+                    .request()
+                    .withFilters(
+                        context.request().filters().stream()
+                            .filter(filter -> !targets.contains(filter.table()))
+                            .toList())
+                    .withCaller(findReader(context, expansion, onlyModels)))
+            .edit(EditedText.of(sql, expansion.edits()));
+    SequenceRequests.requireWritten(sql, expanded.sql());
+    QueryContext reader = context.withRequest(expanded.request());
+    return expanded.withExplanation(
+        failure ->
+            failure.code() == ErrorCode.COLUMN_NOT_FOUND
+                ? expansion.explainMissingColumn(
+                    failure, table -> listReadableColumns(reader, table))
+                : failure);
   }
 
   private void requireSmall(ModelExpansion expansion) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * other expressions, so that each has a single value and cannot refer to the statement's columns.
  * Thread-safe.
  */
-record PreparedArguments(EngineGateway gateway, DialectTranslator dialects) {
+record PreparedArguments(EngineGateway gateway, StatementRewrites rewrites) {
   /**
    * Returns the request that runs the prepared statement.
    *
@@ -60,7 +60,7 @@ record PreparedArguments(EngineGateway gateway, DialectTranslator dialects) {
 
     if (!computed.isEmpty()) {
       QueryRequest query =
-          dialects.apply(
+          rewrites.translate(
               request.withSql(select.toString()).withFilters(List.of()).withRowsMax(0),
               gateway.usesTrino(request),
               translated -> translated);

@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
+import dev.weir.engine.analyzer.model.ModelQueries;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
@@ -30,30 +31,27 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a statement and passes it to {@link SelectExecution} or {@link CommandExecution}.
- * Thread-safe; each statement executes on a single thread.
+ * Rewrites and parses a statement, and passes it to {@link SelectExecution} or {@link
+ * CommandExecution}. Thread-safe; each statement executes on a single thread.
  */
 final class QueryExecution implements AutoCloseable {
   private static final int SEQUENCE_SCANS_MAX = 1;
   private static final int QUEUED_SEQUENCE_SCANS_MAX = 100;
   private final StatementCache statements;
-  private final DialectTranslator dialects;
+  private final StatementRewrites rewrites;
 
   /** Keeps the scans that call sequences from taking all of the gateway's slots for commands. */
   private final AdmissionController sequenceScans =
       new AdmissionController(SEQUENCE_SCANS_MAX, QUEUED_SEQUENCE_SCANS_MAX);
 
-  private final ModelExpander models;
-  private final TimeTravelExpressions times;
   private final DuckSessions sessions;
   private final Clusters clusters;
   private final ClusterUse clusterUse;
@@ -74,8 +72,7 @@ final class QueryExecution implements AutoCloseable {
   QueryExecution(
       EngineConfig config,
       StatementCache statements,
-      DialectTranslator dialects,
-      ModelExpander models,
+      StatementRewrites rewrites,
       DuckSessions sessions,
       Clusters clusters,
       CommandRunner commands,
@@ -84,13 +81,11 @@ final class QueryExecution implements AutoCloseable {
       BufferAllocator allocator,
       ScheduledExecutorService deadlines) {
     this.statements = statements;
-    this.dialects = dialects;
-    this.models = models;
+    this.rewrites = rewrites;
     this.sessions = sessions;
     this.clusters = clusters;
     this.clusterUse = new ClusterUse(clusters.definitions());
     this.commands = commands;
-    this.times = new TimeTravelExpressions(commands, sessions);
     this.cache =
         new ResultCache(
             clusters.definitions()::resultCacheBytesMax,
@@ -115,69 +110,58 @@ final class QueryExecution implements AutoCloseable {
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
-    QueryRequest written = query.context().request();
+    QueryContext written = query.context();
     TrackedQuery unused =
         rewrite(
-            query.context(),
+            written,
             query.limits(),
-            warning ->
-                query
-                    .context()
-                    .withTranslated(true)
-                    .checkDifferences(List.of(warning))
-                    .forEach(query::warn),
-            expanded -> {
-              query.rewritten(expanded.withTranslated(written.dialect() != SqlDialect.DUCKDB));
-              List<String> differences =
-                  dialects.listWarnings(
-                      SequenceRequests.normalize(written), query.limits().isTrino());
-              query.context().checkDifferences(differences).forEach(query::warn);
-              executeExpanded(query, sink);
+            rewritten -> {
+              query.rewritten(
+                  written
+                      .withRequest(rewritten.request())
+                      .withTranslated(written.request().dialect() != SqlDialect.DUCKDB));
+              query.context().checkDifferences(rewritten.differences()).forEach(query::warn);
+              executeRewritten(query, sink);
               return query;
             });
   }
 
-  /** Like the other overload, for a statement that does not run. */
   private <T> T rewrite(
-      QueryContext context, ClusterLimits limits, Function<QueryContext, T> action) {
-    return rewrite(context, limits, _ -> {}, action);
-  }
-
-  /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
-  private <T> T rewrite(
-      QueryContext context,
-      ClusterLimits limits,
-      Consumer<String> warnings,
-      Function<QueryContext, T> action) {
+      QueryContext context, ClusterLimits limits, Function<RewrittenRequest, T> action) {
     boolean trino = limits.isTrino();
-    QueryContext normalized = context.withRequest(SequenceRequests.normalize(context.request()));
-    return dialects.apply(
-        normalized.request(),
+    return rewrites.apply(
+        context,
         trino,
-        new AssignmentCatalog(
-            normalized, trino, dialects, commands, query -> describe(query, limits)),
-        warnings,
-        request -> expand(context.withRequest(request), trino, action));
-  }
-
-  private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {
-    return dialects.apply(
-        SequenceRequests.normalize(request),
-        clusters.definitions().isTrino(request.cluster()),
+        request ->
+            new AssignmentCatalog(
+                context.withRequest(request),
+                trino,
+                rewrites,
+                statements,
+                commands,
+                query -> describe(query, limits)),
         action);
   }
 
-  private <T> T expand(QueryContext context, boolean trino, Function<QueryContext, T> action) {
-    return models.apply(
+  /** Applies an action to a statement that is rewritten and parsed, but does not run. */
+  private <T> T inspect(
+      QueryContext context,
+      ClusterLimits limits,
+      BiFunction<QueryContext, StatementCache.Statement, T> action) {
+    return rewrite(
         context,
-        trino,
-        expanded -> {
-          SequenceRequests.requireWritten(context, expanded);
-          return times.apply(expanded, trino, action);
-        });
+        limits,
+        rewritten ->
+            action.apply(
+                context.withRequest(rewritten.request()),
+                parse(rewritten.request(), limits.isTrino())));
   }
 
-  private void executeExpanded(TrackedQuery query, @Nullable BatchSink sink) {
+  private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {
+    return rewrites.translate(request, clusters.definitions().isTrino(request.cluster()), action);
+  }
+
+  private void executeRewritten(TrackedQuery query, @Nullable BatchSink sink) {
     Caller caller = query.context().caller();
     StatementCache.Statement parsed = parse(query.context().request(), query.limits().isTrino());
     switch (parsed) {
@@ -249,10 +233,12 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private Descriptor descriptorOfTranslated(QueryRequest request) {
-    if (models.isQueryOnModel(request.sql())) {
-      return SequenceCalls.occurIn(request.sql()) ? Descriptor.SEQUENCE_QUERY : Descriptor.QUERY;
+    String sql = request.sql();
+    // A query on a model can be parsed only after its expansion.
+    if (ModelQueries.mayOccurIn(sql) && statements.findCommand(sql).isEmpty()) {
+      return SequenceCalls.occurIn(sql) ? Descriptor.SEQUENCE_QUERY : Descriptor.QUERY;
     }
-    return switch (parse(request)) {
+    return switch (parse(request, clusters.definitions().isTrino(request.cluster()))) {
       case StatementCache.CommandStatement(Command command) -> command.descriptor();
       case StatementCache.QueryStatement(ParsedStatement query) ->
           SequenceCalls.changesSequence(query) ? Descriptor.SEQUENCE_QUERY : Descriptor.QUERY;
@@ -261,13 +247,9 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#supportsBatch}. */
   boolean supportsBatch(QueryRequest request) {
-    return translate(request, this::supportsTranslatedBatch);
-  }
-
-  private boolean supportsTranslatedBatch(QueryRequest request) {
-    return !models.isQueryOnModel(request.sql())
-        && parse(request) instanceof StatementCache.CommandStatement commandStatement
-        && commands.supportsBatch(commandStatement.command());
+    return translate(request, translated -> statements.findCommand(translated.sql()))
+        .filter(commands::supportsBatch)
+        .isPresent();
   }
 
   /** Implements {@link EngineGateway#findInsertTarget}. */
@@ -277,8 +259,8 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private Optional<InsertTarget> findTranslatedInsertTarget(QueryContext context) {
-    if (!(parse(context.request())
-        instanceof StatementCache.CommandStatement(DataCommand.Insert insert))) {
+    if (!(statements.findCommand(context.request().sql()).orElse(null)
+        instanceof DataCommand.Insert insert)) {
       return Optional.empty();
     }
     context.caller().requireNoViewer();
@@ -290,19 +272,22 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
-    return rewrite(context, limits, expanded -> describeExpanded(expanded, limits));
+    return inspect(
+        context,
+        limits,
+        (rewritten, statement) -> {
+          clusterUse.authorize(rewritten.request(), statement);
+          StatementDescription description = describeStatement(rewritten, limits, statement);
+          return rewritten.origin().equals(Origin.EXPORT)
+                  && statement instanceof StatementCache.QueryStatement(ParsedStatement query)
+              ? description.withResultKey(selects.findResultKey(rewritten, limits, query))
+              : description;
+        });
   }
 
-  private StatementDescription describeExpanded(QueryContext context, ClusterLimits limits) {
-    StatementDescription description = describeStatement(context, limits);
-    return context.origin().equals(Origin.EXPORT)
-            && parse(context.request()) instanceof StatementCache.QueryStatement query
-        ? description.withResultKey(selects.findResultKey(context, limits, query.parsed()))
-        : description;
-  }
-
-  private StatementDescription describeStatement(QueryContext context, ClusterLimits limits) {
-    return switch (parseAuthorized(context, limits)) {
+  private StatementDescription describeStatement(
+      QueryContext context, ClusterLimits limits, StatementCache.Statement statement) {
+    return switch (statement) {
       case StatementCache.CommandStatement(Command command) ->
           limits.isTrino()
               ? describeOnTrino(context, limits, command)
@@ -318,26 +303,32 @@ final class QueryExecution implements AutoCloseable {
 
   /** Returns the part of its cluster that a query would need; nothing for any other statement. */
   ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
-    return rewrite(context, limits, expanded -> needOfExpanded(expanded, limits));
-  }
-
-  private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
-    return parseAuthorized(context, limits)
-                instanceof StatementCache.QueryStatement(ParsedStatement query)
-            && query.mode() == Dialect.Mode.RUN
-        ? selects.needOf(context, limits, query)
-        : ClusterWarmer.Need.NOTHING;
+    return inspect(
+        context,
+        limits,
+        (rewritten, statement) -> {
+          clusterUse.authorize(rewritten.request(), statement);
+          return statement instanceof StatementCache.QueryStatement(ParsedStatement query)
+                  && query.mode() == Dialect.Mode.RUN
+              ? selects.needOf(rewritten, limits, query)
+              : ClusterWarmer.Need.NOTHING;
+        });
   }
 
   /** Implements {@link SqlGateway#describeAfter}. */
   StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
-    return rewrite(context, limits, expanded -> describeExpandedAfter(removal, expanded, limits));
+    return inspect(
+        context,
+        limits,
+        (rewritten, statement) -> describeStatementAfter(removal, rewritten, limits, statement));
   }
 
-  private StatementDescription describeExpandedAfter(
-      Removal removal, QueryContext context, ClusterLimits limits) {
-    if (parse(context.request(), limits.isTrino())
-        instanceof StatementCache.QueryStatement(ParsedStatement query)) {
+  private StatementDescription describeStatementAfter(
+      Removal removal,
+      QueryContext context,
+      ClusterLimits limits,
+      StatementCache.Statement statement) {
+    if (statement instanceof StatementCache.QueryStatement(ParsedStatement query)) {
       Resolution resolution = RemovalPreview.apply(removal, sessions.resolve(context, query));
       // Trino reads the columns from the catalog itself.
       if (!limits.isTrino()) {
@@ -361,16 +352,6 @@ final class QueryExecution implements AutoCloseable {
                     .describe(context, limits, clusters.trino().client().parse(sql)))
         .map(query -> CommandExecution.describe(command.descriptor(), query.parameterTypes()))
         .orElseGet(() -> commandExecution.describe(context, command));
-  }
-
-  private StatementCache.Statement parseAuthorized(QueryContext context, ClusterLimits limits) {
-    StatementCache.Statement statement = parse(context.request(), limits.isTrino());
-    clusterUse.authorize(context.request(), statement);
-    return statement;
-  }
-
-  private StatementCache.Statement parse(QueryRequest request) {
-    return parse(request, clusters.definitions().isTrino(request.cluster()));
   }
 
   private StatementCache.Statement parse(QueryRequest request, boolean trino) {

@@ -15,14 +15,15 @@ final class SequenceRequests {
   private SequenceRequests() {}
 
   /** Gives the calls the form that both dialects accept. A stored default gets a qualified name. */
-  static QueryRequest normalize(QueryRequest request) {
+  static RewrittenRequest normalize(RewrittenRequest current) {
+    QueryRequest request = current.request();
     String sql = request.sql();
     if (!SequenceCalls.occurIn(sql)) {
-      return request;
+      return current;
     }
     boolean stored = MainKeyword.of(sql).isWordIn(List.of("CREATE", "ALTER"));
     String namespace = Objects.requireNonNullElse(request.defaultNamespace(), "default");
-    return request.withSql(
+    return current.edit(
         SequenceCalls.normalize(
             sql,
             name ->
@@ -37,10 +38,8 @@ final class SequenceRequests {
   }
 
   /** Refuses calls that a model has added, which would run with the privileges of its reader. */
-  static void requireWritten(QueryContext written, QueryContext expanded) {
-    String before = written.request().sql();
-    String after = expanded.request().sql();
-    if (!before.equals(after) && SequenceCalls.count(after) > SequenceCalls.count(before)) {
+  static void requireWritten(String written, String expanded) {
+    if (SequenceCalls.count(expanded) > SequenceCalls.count(written)) {
       throw SequenceCalls.refusedIn("a model");
     }
   }

@@ -20,6 +20,7 @@ import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
+import dev.weir.engine.analyzer.parse.ParsedQueryCache;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.engine.execution.duckdb.DuckSessions;
@@ -78,6 +79,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public SqlGateway(
       EngineConfig config,
       StatementParser parser,
+      ParsedQueryCache queries,
       StatementTranslator translator,
       ModelCatalog models,
       DuckSessions sessions,
@@ -92,21 +94,26 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     this.clusters = clusters;
     this.statements =
         new StatementCache(
-            commands, parser, config.statement().bytesMax(), config.caches().statementBytesMax());
+            commands,
+            queries,
+            config.statement().bytesMax(),
+            config.caches().statementBytesMax() / 2);
     this.timer =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("query-timer").factory());
     // Every query cancels its deadline, which would otherwise stay in the queue until it is due.
     timer.setRemoveOnCancelPolicy(true);
-    DialectTranslator dialects =
-        new DialectTranslator(
-            translator, config.statement().bytesMax(), config.caches().statementBytesMax());
+    int charsMax = config.statement().bytesMax();
+    StatementRewrites rewrites =
+        new StatementRewrites(
+            new DialectTranslator(translator, charsMax, config.caches().statementBytesMax()),
+            new ModelExpander(models, parser, statements, sessions, charsMax),
+            new TimeTravelExpressions(statements, sessions));
     this.execution =
         new QueryExecution(
             config,
             statements,
-            dialects,
-            new ModelExpander(models, parser, commands, sessions, config.statement().bytesMax()),
+            rewrites,
             sessions,
             clusters,
             commands,
@@ -119,7 +126,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             execution,
             statements,
             new PreparedStore(meta),
-            new PreparedArguments(this, dialects),
+            new PreparedArguments(this, rewrites),
             new CommandResults(config, spool, allocator));
     this.registry = new QueryRegistry(config.result().retainedMax(), config.result().keepMillis());
     this.lifecycle =

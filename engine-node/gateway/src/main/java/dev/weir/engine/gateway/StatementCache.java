@@ -1,22 +1,23 @@
 package dev.weir.engine.gateway;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.parse.ParsedQueryCache;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.StatementParser;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** A bounded cache of parsed statements, keyed by SQL text. Thread-safe. */
+/**
+ * Parses the statements of a gateway. Each stage requests a statement by its text, which is parsed
+ * only on the first request. Bounded and thread-safe.
+ */
 final class StatementCache {
-  /** Approximate heap size of a Jackson tree per character of its JSON. */
-  private static final int BYTES_PER_TREE_CHAR = 4;
-
-  private static final int COMMAND_BYTES = 2_000;
+  private static final int ENTRY_BYTES = 2_000;
 
   /** A parsed statement: either a query or a command. */
   sealed interface Statement {}
@@ -27,20 +28,20 @@ final class StatementCache {
   /** A command, which Weir executes itself. */
   record CommandStatement(Command command) implements Statement {}
 
-  private final CommandRunner commands;
-  private final StatementParser parser;
+  private final ParsedQueryCache queries;
   private final int bytesMax;
-  private final Cache<String, Statement> parsed;
 
-  StatementCache(CommandRunner commands, StatementParser parser, int bytesMax, long cacheBytesMax) {
-    this.commands = commands;
-    this.parser = parser;
+  /** Empty for a query. */
+  private final LoadingCache<String, Optional<Command>> commands;
+
+  StatementCache(CommandRunner runner, ParsedQueryCache queries, int bytesMax, long cacheBytesMax) {
+    this.queries = queries;
     this.bytesMax = bytesMax;
-    this.parsed =
+    this.commands =
         Caffeine.newBuilder()
             .maximumWeight(cacheBytesMax)
-            .<String, Statement>weigher((sql, statement) -> weight(sql, statement))
-            .build();
+            .<String, Optional<Command>>weigher((sql, _) -> 2 * sql.length() + ENTRY_BYTES)
+            .build(runner::parse);
   }
 
   /**
@@ -67,33 +68,18 @@ final class StatementCache {
    * @throws WeirException SYNTAX_ERROR, or any other error with which the parser rejects the text
    */
   Statement load(String sql) {
-    return parsed.get(sql, this::parse);
+    return load(sql, queries::parse);
   }
 
-  /**
-   * Like {@link #load(String)}, but a query is parsed in another dialect, and is not cached here.
-   */
+  /** Like {@link #load(String)}, with the parser of another dialect for a query. */
   Statement load(String sql, Function<String, ParsedStatement> dialect) {
-    return commands
-        .parse(sql)
+    return findCommand(sql)
         .<Statement>map(CommandStatement::new)
         .orElseGet(() -> new QueryStatement(dialect.apply(sql)));
   }
 
-  private Statement parse(String sql) {
-    return commands
-        .parse(sql)
-        .<Statement>map(CommandStatement::new)
-        .orElseGet(() -> new QueryStatement(parser.parse(sql)));
-  }
-
-  private static int weight(String sql, Statement statement) {
-    long bytes =
-        2L * sql.length()
-            + switch (statement) {
-              case QueryStatement query -> (long) BYTES_PER_TREE_CHAR * query.parsed().treeBytes();
-              case CommandStatement command -> COMMAND_BYTES;
-            };
-    return (int) Math.min(Integer.MAX_VALUE, bytes);
+  /** Like {@link #load(String)}, but returns empty for a query, without parsing it. */
+  Optional<Command> findCommand(String sql) {
+    return commands.get(sql);
   }
 }

@@ -1,17 +1,14 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.ExportCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
@@ -27,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces the expression in {@code AT (TIMESTAMP => expression)} with its value, so that the
  * gateway, the result cache and the compute node select the same snapshot. Thread-safe.
  */
-record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
+record TimeTravelExpressions(StatementCache statements, SessionOpener sessions) {
   private static final int EXPRESSIONS_MAX = 20;
 
   /**
@@ -63,30 +59,16 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
 
   private static final Pattern CLAUSE = Pattern.compile("(?i)timestamp\\s*+=>");
 
-  /** Applies an action to the request with literals, and maps the position of its failure back. */
-  <T> T apply(QueryContext context, boolean trino, Function<QueryContext, T> action) {
-    String sql = context.request().sql();
-    if (trino
+  RewrittenRequest evaluate(RewrittenRequest current, QueryContext submitted) {
+    String sql = current.sql();
+    if (current.trino()
         || !Dialect.mentions(sql, "timestamp")
         || !CLAUSE.matcher(sql).find()
-        || !commands.parse(sql).map(TimeTravelExpressions::runsItsQuery).orElse(true)) {
-      return action.apply(context);
+        || !statements.findCommand(sql).map(TimeTravelExpressions::runsItsQuery).orElse(true)) {
+      return current;
     }
-    List<EditedText.Edit> edits = listEdits(context, TokenSpan.of(sql));
-    if (edits.isEmpty()) {
-      return action.apply(context);
-    }
-    EditedText edited = EditedText.of(sql, edits);
-    try {
-      return action.apply(context.withRequest(context.request().withSql(edited.text())));
-    } catch (WeirException e) {
-      throw new WeirException(
-          e.code(),
-          String.valueOf(e.getMessage()),
-          e.hint(),
-          toOriginal(sql, edited, e.position()),
-          e);
-    }
+    QueryContext context = submitted.withRequest(current.request());
+    return current.edit(EditedText.of(sql, listEdits(context, TokenSpan.of(sql))));
   }
 
   /** A stored query must not be fixed to the time of its creation. */
@@ -113,7 +95,7 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
           throw invalid(
               "the statement has more than " + EXPRESSIONS_MAX + " expressions in AT", null);
         }
-        String value = values.computeIfAbsent(time.text(), text -> evaluate(context, time));
+        String value = values.computeIfAbsent(time.text(), text -> literalOf(context, time));
         edits.add(new EditedText.Edit(time.getFirst().start(), time.getLast().end(), value));
       }
     }
@@ -139,7 +121,7 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
     }
   }
 
-  private String evaluate(QueryContext context, TokenSpan time) {
+  private String literalOf(QueryContext context, TokenSpan time) {
     for (int i = 0; i < time.size(); i++) {
       if (time.startsQuery(i)
           || time.is(i, "[")
@@ -164,22 +146,6 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
 
   private static boolean isCheap(Token function) {
     return function.isWordIn(CALLS) || OPERATORS.matcher(function.text()).matches();
-  }
-
-  private static @Nullable SourcePosition toOriginal(
-      String sql, EditedText edited, @Nullable SourcePosition position) {
-    if (position == null) {
-      return null;
-    }
-    int lineStart = 0;
-    for (int line = 1; line < position.line(); line++) {
-      lineStart = edited.text().indexOf('\n', lineStart) + 1;
-    }
-    int start = lineStart + position.column() - 1;
-    int from = Math.min(sql.length(), edited.toOriginal(start));
-    return new SourceText(sql)
-        .position(
-            from, Math.clamp(edited.toOriginal(start + position.length()), from, sql.length()));
   }
 
   private static WeirException invalid(String message, @Nullable Throwable cause) {

@@ -1,10 +1,8 @@
 package dev.weir.engine.analyzer.model;
 
-import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.SqlModel;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Query;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A statement in which each {@code MODEL('name')} is a subquery, and each {@code MEASURE(name)} an
@@ -125,11 +122,6 @@ public record ModelExpansion(String sql, List<Part> parts) {
     return parts.stream().flatMap(part -> part.edits().stream()).distinct().toList();
   }
 
-  /** Returns the expanded statement. */
-  public String text() {
-    return EditedText.of(sql, edits()).text();
-  }
-
   /**
    * Lists the models' measures and fields in place of DuckDB's suggestions, which know only the
    * fields that the statement uses.
@@ -156,7 +148,8 @@ public record ModelExpansion(String sql, List<Part> parts) {
                   join(model.listMeasures(), name -> "MEASURE(" + name + ")"),
                   join(model.listFields(columns, false), SqlText::readable)));
     }
-    return new WeirException(failure.code(), message, String.join(" ", hints));
+    return new WeirException(
+        failure.code(), message, String.join(" ", hints), failure.position(), failure);
   }
 
   private static String join(List<String> names, Function<String, String> format) {
@@ -164,20 +157,5 @@ public record ModelExpansion(String sql, List<Part> parts) {
     return names.isEmpty()
         ? "(none)"
         : shown + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
-  }
-
-  /** Maps a position in the expanded statement to the text that the user wrote. */
-  public @Nullable SourcePosition toOriginal(@Nullable SourcePosition position) {
-    if (position == null) {
-      return null;
-    }
-    EditedText edited = EditedText.of(sql, edits());
-    int start = position.column() - 1;
-    for (int line = 1, offset = 0; line < position.line(); line++) {
-      offset = edited.text().indexOf('\n', offset) + 1;
-      start = offset + position.column() - 1;
-    }
-    return new SourceText(sql)
-        .position(edited.toOriginal(start), edited.toOriginal(start + position.length()));
   }
 }

@@ -96,10 +96,7 @@ public final class SequenceCalls {
    * Removes {@code pg_catalog}, {@code regclass} and {@code pg_get_serial_sequence} from the calls,
    * and maps the names that are literals.
    */
-  public static String normalize(String sql, UnaryOperator<SequenceReference> names) {
-    if (!mayOccurIn(sql)) {
-      return sql;
-    }
+  public static EditedText normalize(String sql, UnaryOperator<SequenceReference> names) {
     TokenSpan tokens = TokenSpan.of(sql);
     List<EditedText.Edit> edits = new ArrayList<>();
     for (int call : positions(tokens)) {
@@ -108,8 +105,7 @@ public final class SequenceCalls {
       }
       normalizeName(tokens.from(call + 2), names, edits);
     }
-
-    return EditedText.of(sql, edits).text();
+    return EditedText.of(sql, edits);
   }
 
   private static void normalizeName(

@@ -3,7 +3,6 @@ package dev.weir.engine.analyzer.postgres;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.MergeClause;
 import dev.weir.engine.analyzer.command.SqlSlice;
@@ -56,16 +55,18 @@ public final class Assignments {
   }
 
   /** Returns the statement with the casts, still in PostgreSQL's dialect. */
-  public static EditedText cast(String sql, Catalog catalog, AssignedConstants constants) {
+  public static EditedText cast(
+      WrittenCommand written, Catalog catalog, AssignedConstants constants) {
     Assignments assignments = new Assignments(catalog, constants);
-    List<StatementPart> parts = new ArrayList<>();
-    Command command = CommandParser.parse(sql, parts::add).orElse(null);
+    String sql = written.sql();
+    Command command = written.command();
+    List<StatementPart> parts = written.parts();
     switch (command instanceof TableCommand.AlterIfExists alter ? alter.change() : command) {
       case DataCommand change -> assignments.castValues(change);
       case ColumnCommand.SetType change when change.using() == null ->
           assignments.castStoredValues(change.column(), sql, parts.getLast());
       case TableCommand.CreateTable _, ColumnCommand _ -> assignments.castDefaults(sql, parts);
-      case null, default -> {}
+      default -> {}
     }
     return EditedText.of(sql, assignments.edits);
   }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * it therefore loses no update, provided that the read is part of the transaction. Stateless.
  */
 public final class LockingClause {
-  public static final String WARNING =
+  static final String WARNING =
       "FOR UPDATE locks no rows. COMMIT fails if this transaction changes a row that another has changed since this query, but not if it only reads that row.";
 
   private LockingClause() {}

@@ -24,6 +24,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,48 +50,33 @@ public final class StatementTranslator {
    */
   public TranslatedStatement translate(String sql) {
     Optional<Edit> locking = LockingClause.find(sql);
-    List<StatementPart> parts = new ArrayList<>();
-    Optional<Command> command = CommandParser.parse(sql, parts::add);
-    if (command.isEmpty()) {
-      return translateQuery(sql, locking);
-    }
-    if (command.get() instanceof TableCommand.CreateTableAs create
-        && !sql.startsWith(create.query().text(), create.query().offset())) {
-      TranslatedStatement created = translate(selectIntoAsCreate(sql));
-      return replaced(sql, created.sql(), created.warnings());
-    }
-    boolean definesExternalSystem =
-        command.get() instanceof ConnectionCommand || command.get() instanceof StreamCommand;
-    ColumnSizes sizes = new ColumnSizes(command.get());
-    Set<String> warnings = new LinkedHashSet<>();
+    WrittenCommand written = WrittenCommand.parse(sql);
+    SequencedSet<String> warnings = new LinkedHashSet<>();
     EditedText edited =
-        definesExternalSystem
-            ? EditedText.of(sql, List.of())
-            : translateCommand(sql, command.get(), parts, sizes, warnings);
-    warnings.addAll(sizes.warnings());
-    return new TranslatedStatement(
-        sql, edited, command.get().descriptor().execution().queryOnTrino(), List.copyOf(warnings));
+        switch (written == null ? null : written.command()) {
+          case null -> translateQuery(sql, locking, warnings);
+          case TableCommand.CreateTableAs create
+              when !sql.startsWith(create.query().text(), create.query().offset()) -> {
+            TranslatedStatement created = translate(selectIntoAsCreate(sql));
+            warnings.addAll(created.warnings());
+            yield replaced(sql, created.sql());
+          }
+          case ConnectionCommand _, StreamCommand _ -> EditedText.of(sql, List.of());
+          default -> translateCommand(written, warnings);
+        };
+    locking.ifPresent(_ -> warnings.addFirst(LockingClause.WARNING));
+    return new TranslatedStatement(written, edited, List.copyOf(warnings));
   }
 
-  private TranslatedStatement translateQuery(String sql, Optional<Edit> locking) {
+  private EditedText translateQuery(String sql, Optional<Edit> locking, Set<String> warnings) {
     List<Edit> edits = Stream.concat(names(sql).stream(), locking.stream()).toList();
-    TranslatedStatement named = new TranslatedStatement(sql, EditedText.of(sql, edits), true);
-    Set<String> warnings = new LinkedHashSet<>();
-    String rewritten;
-    try {
-      rewritten = rewriter.reportingTo(warnings::add).rewriteQuery(named.sql());
-    } catch (WeirException refusal) {
-      throw named.explain(refusal);
-    }
-    return rewritten.equals(named.sql()) && warnings.isEmpty()
-        ? named
-        : replaced(sql, rewritten, List.copyOf(warnings));
+    EditedText named = EditedText.of(sql, edits);
+    String rewritten = rewriter.reportingTo(warnings::add).rewriteQuery(named.text());
+    return rewritten.equals(named.text()) ? named : replaced(sql, rewritten);
   }
 
-  private static TranslatedStatement replaced(
-      String sql, String translated, List<String> warnings) {
-    Edit whole = new Edit(0, sql.length(), translated);
-    return new TranslatedStatement(sql, EditedText.of(sql, List.of(whole)), true, warnings);
+  private static EditedText replaced(String sql, String translated) {
+    return EditedText.of(sql, List.of(new Edit(0, sql.length(), translated)));
   }
 
   /** The query of {@code SELECT … INTO} surrounds the name, so it cannot be replaced in place. */
@@ -111,12 +97,10 @@ public final class StatementTranslator {
         + create.query().text();
   }
 
-  private EditedText translateCommand(
-      String sql,
-      Command command,
-      List<StatementPart> parts,
-      ColumnSizes sizes,
-      Set<String> warnings) {
+  private EditedText translateCommand(WrittenCommand written, Set<String> warnings) {
+    String sql = written.sql();
+    Command command = written.command();
+    ColumnSizes sizes = new ColumnSizes(command);
     String folded = fold(sql);
     FragmentRewriter fragments = new FragmentRewriter(rewriter.reportingTo(warnings::add), command);
     Deque<Edit> pending =
@@ -126,7 +110,7 @@ public final class StatementTranslator {
                 .sorted(Comparator.comparingInt(Edit::start))
                 .toList());
     List<Edit> edits = new ArrayList<>();
-    for (StatementPart part : parts) {
+    for (StatementPart part : written.parts()) {
       edits.addAll(takeBefore(part.start(), pending));
       List<Edit> inside = takeBefore(part.end(), pending);
       String text = apply(inside, folded, part);
@@ -149,6 +133,7 @@ public final class StatementTranslator {
           "the definition may give other values than in PostgreSQL, and its users would get no warning",
           String.join(" ", warnings));
     }
+    warnings.addAll(sizes.warnings());
     edits.addAll(pending);
     return EditedText.of(folded, edits);
   }

@@ -358,7 +358,10 @@ class PostgresRewriterIT {
         };
     String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
     UnaryOperator<String> cast =
-        sql -> Assignments.cast(sql, catalog, new AssignedConstants(List.of(), _ -> {})).text();
+        sql ->
+            Assignments.cast(
+                    WrittenCommand.parse(sql), catalog, new AssignedConstants(List.of(), _ -> {}))
+                .text();
 
     assertThat(cast.apply(exact)).isEqualTo(exact);
     assertThat(cast.apply("UPDATE items SET share = score * 3")).contains("(score * 3)::numeric");

@@ -1,14 +1,17 @@
-package dev.weir.engine.compute;
+package dev.weir.engine.analyzer.parse;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.StatementParser;
 
-/** A bounded cache of parsed queries, keyed by SQL text. Thread-safe. */
+/**
+ * The parsed queries of a process, including those inside commands, by their text. Bounded and
+ * thread-safe.
+ */
 public final class ParsedQueryCache {
   /** Approximate heap size of a Jackson tree per character of its JSON. */
   private static final int BYTES_PER_TREE_CHAR = 4;
+
+  private static final String VALUES = "VALUES";
 
   private final StatementParser parser;
   private final Cache<String, ParsedStatement> parsed;
@@ -34,7 +37,12 @@ public final class ParsedQueryCache {
    *     parser rejects the query
    */
   public ParsedStatement parse(String sql) {
-    return parsed.get(sql, parser::parse);
+    return isLiteralRows(sql) ? parser.parse(sql) : parsed.get(sql, parser::parse);
+  }
+
+  /** The rows of an INSERT have a large tree, and are repeated only if they have parameters. */
+  private static boolean isLiteralRows(String sql) {
+    return sql.regionMatches(true, 0, VALUES, 0, VALUES.length()) && sql.indexOf('$') < 0;
   }
 
   public void clear() {
