@@ -41,7 +41,7 @@ final class Aggregates {
 
   private static Stream<Expr.Call> calls(Query.Select select) {
     return Stream.concat(select.items().stream(), Stream.ofNullable(select.having()))
-        .flatMap(item -> FromColumns.find(item, Expr.Call.class).stream())
+        .flatMap(item -> Expr.findOwn(item, Expr.Call.class).stream())
         .filter(call -> !call.window());
   }
 }

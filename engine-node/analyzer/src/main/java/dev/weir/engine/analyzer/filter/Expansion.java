@@ -7,6 +7,7 @@ import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.scope.ScopeResolver;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
@@ -33,6 +34,7 @@ public final class Expansion {
 
   private final ParsedStatement statement;
   private final @Nullable ResolvedView view;
+  private final ScopeResolver scopes;
   private final Query query;
   private final @Nullable Reference parent;
   private final Map<Node, Reference> references = new IdentityHashMap<>();
@@ -40,10 +42,12 @@ public final class Expansion {
   private Expansion(
       ParsedStatement statement,
       @Nullable ResolvedView view,
+      ScopeResolver scopes,
       Query query,
       @Nullable Reference parent) {
     this.statement = statement;
     this.view = view;
+    this.scopes = scopes;
     this.query = query;
     this.parent = parent;
   }
@@ -126,7 +130,8 @@ public final class Expansion {
 
   /** Expands a statement. Returns empty if the result would exceed the limits. */
   static Optional<Tree> of(ParsedStatement statement, String namespace, Resolution resolution) {
-    Expansion root = new Expansion(statement, null, statement.root(), null);
+    ScopeResolver scopes = ScopeResolver.of(statement, namespace, resolution);
+    Expansion root = new Expansion(statement, null, scopes, statement.root(), null);
     Expander expander = new Expander(namespace, resolution);
     return expander.expand(root)
         ? Optional.of(new Tree(root, expander.relations))
@@ -141,6 +146,10 @@ public final class Expansion {
   /** Returns the view whose text contains the query; null for the statement's own text. */
   public @Nullable ResolvedView view() {
     return view;
+  }
+
+  ScopeResolver scopes() {
+    return scopes;
   }
 
   public Query query() {
@@ -196,6 +205,7 @@ public final class Expansion {
     private final List<Reference> relations = new ArrayList<>();
     private final Map<Query, List<FromItem.Table>> tables = new IdentityHashMap<>();
     private final Set<Query> open = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<ResolvedView, ScopeResolver> viewScopes = new IdentityHashMap<>();
     private int count;
 
     Expander(String namespace, Resolution resolution) {
@@ -226,7 +236,7 @@ public final class Expansion {
         Reference reference = new Reference(in, node, null, null);
         Query definition = node.findCte().query();
         if (!open.contains(definition)) {
-          reference.target = new Expansion(in.statement, in.view, definition, reference);
+          reference.target = new Expansion(in.statement, in.view, in.scopes, definition, reference);
         }
         return reference;
       }
@@ -237,7 +247,9 @@ public final class Expansion {
       Reference reference = new Reference(in, node, key, resolution.relations().get(key));
       if (reference.relation instanceof ResolvedView view) {
         ParsedStatement definition = view.definition().statement();
-        reference.target = new Expansion(definition, view, definition.root(), reference);
+        ScopeResolver scopes =
+            viewScopes.computeIfAbsent(view, _ -> ScopeResolver.of(view, resolution));
+        reference.target = new Expansion(definition, view, scopes, definition.root(), reference);
       }
       relations.add(reference);
       return reference;

@@ -34,7 +34,6 @@ public final class FilterPlan {
   private final Map<Reference, List<Selection>> atReferences = new HashMap<>();
   private final Map<Place, List<Selection>> atSides = new HashMap<>();
   private final List<FilterFinding> findings = new ArrayList<>();
-  private final FromColumns columns = new FromColumns();
   private @Nullable Expansion root;
 
   /** The conditions that one dashboard filter or cross-filter puts on one relation. */
@@ -104,9 +103,7 @@ public final class FilterPlan {
       Selection probe = new Selection(table, FilterReach.of(""), List.of());
       tree.ifPresent(found -> plan.place(found, probe));
       List<Reference> references = tree.map(found -> references(found, table)).orElse(List.of());
-      described.add(
-          new TableRoles(
-              table.toString(), new Roles(plan.columns, references).names(), plan.findings));
+      described.add(new TableRoles(table.toString(), new Roles(references).names(), plan.findings));
     }
     described.sort(Comparator.comparing(TableRoles::table));
     return described;
@@ -139,7 +136,7 @@ public final class FilterPlan {
 
   /** Returns the columns that USING or NATURAL compares, for a join that a filter restricts. */
   public List<String> mergedColumns(Expansion in, FromItem.Join join) {
-    return columns.merged(in, join).orElseThrow();
+    return in.scopes().listMerged(join).orElseThrow();
   }
 
   public List<FilterFinding> findings() {
@@ -174,9 +171,8 @@ public final class FilterPlan {
 
   private void place(Expansion.Tree tree, Selection selection) {
     List<Reference> references = references(tree, selection.table());
-    Roles.Choice choice = new Roles(columns, references).choose(selection.reach());
-    Propagation propagation =
-        new Propagation(columns, choice.references(), selection.reach().effect());
+    Roles.Choice choice = new Roles(references).choose(selection.reach());
+    Propagation propagation = new Propagation(choice.references(), selection.reach().effect());
     if (choice.doubt() != null) {
       report(selection, choice.doubt(), choice.names());
     }

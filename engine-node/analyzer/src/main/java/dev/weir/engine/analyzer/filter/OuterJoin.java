@@ -1,12 +1,13 @@
 package dev.weir.engine.analyzer.filter;
 
-import dev.weir.engine.analyzer.filter.FromColumns.Link;
+import dev.weir.engine.analyzer.filter.JoinColumns.Link;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An outer join, seen from a null-supplying side. Infers what that side is to the other. */
 final class OuterJoin {
@@ -21,24 +22,22 @@ final class OuterJoin {
     UNKNOWN
   }
 
-  private final FromColumns columns;
   private final Expansion in;
   private final Query.Select select;
   private final List<FromItem> all;
   private final List<FromItem> side;
   private final List<Link> links;
 
-  OuterJoin(FromColumns columns, Expansion in, FromItem.Join join, FromItem nullSupplying) {
+  OuterJoin(Expansion in, FromItem.Join join, FromItem nullSupplying) {
     Node outer = join;
     while (!(outer instanceof Query.Select)) {
       outer = outer.parent();
     }
-    this.columns = columns;
     this.in = in;
     this.select = (Query.Select) outer;
-    this.all = FromColumns.items(select.from());
-    this.side = FromColumns.items(nullSupplying);
-    this.links = columns.links(in, join);
+    this.all = select.from().leaves();
+    this.side = nullSupplying.leaves();
+    this.links = JoinColumns.links(in, join);
   }
 
   /** Returns whether rows of the other side appear with NULL in place of this child of a join. */
@@ -64,7 +63,7 @@ final class OuterJoin {
     boolean sideMeasured = summarized;
     boolean otherMeasured = false;
     for (Expr.Call call : Aggregates.measures(select)) {
-      List<Expr.Column> read = FromColumns.find(call, Expr.Column.class);
+      List<Expr.Column> read = Expr.findOwn(call, Expr.Column.class);
       boolean own = !read.isEmpty() && read.stream().allMatch(this::isOwn);
       sideMeasured |= own;
       otherMeasured |= !own;
@@ -80,14 +79,15 @@ final class OuterJoin {
 
   /** Detects a WHERE clause that requires a NULL from the side, or tests its key for NULL. */
   private boolean selectsUnmatched() {
-    List<Expr> required = FromColumns.conjuncts(select.where());
-    for (Expr.Operation test : FromColumns.find(select.where(), Expr.Operation.class)) {
+    List<Expr> required = Expr.conjuncts(select.where());
+    for (Expr.Operation test : Expr.findOwn(select.where(), Expr.Operation.class)) {
       if (test.operator() == Operator.IS_NULL
           && test.operands().getFirst() instanceof Expr.Column column
           && isOwn(column)
           && (required.stream().anyMatch(conjunct -> conjunct == test)
-              || FromColumns.containsName(
-                  joinedColumns(columns.owner(in, all, column)), FromColumns.name(column)))) {
+              || JoinColumns.containsName(
+                  joinedColumns(in.scopes().findOwner(all, column.path())),
+                  JoinColumns.name(column)))) {
         return true;
       }
     }
@@ -95,7 +95,7 @@ final class OuterJoin {
   }
 
   private boolean isJoinedByKey(FromItem item) {
-    return columns.isKey(in, item, joinedColumns(item));
+    return JoinColumns.isKey(in, item, joinedColumns(item));
   }
 
   private List<String> joinedColumns(FromItem item) {
@@ -103,10 +103,10 @@ final class OuterJoin {
   }
 
   private boolean isOwn(Expr.Column column) {
-    return FromColumns.contains(side, columns.owner(in, all, column));
+    return isOwn(in.scopes().findOwner(all, column.path()));
   }
 
-  private boolean isOwn(FromItem item) {
-    return FromColumns.contains(side, item);
+  private boolean isOwn(@Nullable FromItem item) {
+    return side.stream().anyMatch(each -> each == item);
   }
 }

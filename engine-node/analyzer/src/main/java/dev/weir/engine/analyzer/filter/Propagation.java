@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * outer joins whose rows it must restrict too.
  */
 final class Propagation {
-  private final FromColumns columns;
   private final @Nullable Effect effect;
   private final Set<Topic> doubts = EnumSet.noneOf(Topic.class);
   private final Set<Place> restrictedSides = new LinkedHashSet<>();
@@ -42,8 +41,7 @@ final class Propagation {
    *
    * @param effect the author's choice; null if there is none
    */
-  Propagation(FromColumns columns, List<Reference> restricted, @Nullable Effect effect) {
-    this.columns = columns;
+  Propagation(List<Reference> restricted, @Nullable Effect effect) {
     this.effect = effect;
     restricted.forEach(this::mark);
     if (effect != Effect.MATCHES) {
@@ -127,10 +125,10 @@ final class Propagation {
       return restrict(side, join);
     }
     // In a self-join, such as with the previous day, both sides are facts.
-    if (filtered.contains(new Place(in, FromColumns.items(preserved).getFirst()))) {
+    if (filtered.contains(new Place(in, preserved.leaves().getFirst()))) {
       return stop(Topic.UNMATCHED_RETAINED);
     }
-    OuterJoin outer = new OuterJoin(columns, in, join, (FromItem) step.child());
+    OuterJoin outer = new OuterJoin(in, join, (FromItem) step.child());
     return switch (outer.purpose(summaries.contains(side))) {
       case DIMENSION -> {
         // The rows of a generated series that have no facts are lost too.
@@ -165,7 +163,7 @@ final class Propagation {
       return !Aggregates.summarizes(select) && hasUnfilteredRows(in, select.from());
     }
     List<? extends Node> inputs =
-        node instanceof FromItem.Join join ? FromColumns.items(join) : node.children();
+        node instanceof FromItem.Join join ? join.leaves() : node.children();
     return inputs.stream()
         .filter(input -> input instanceof FromItem || input instanceof Query)
         .anyMatch(input -> hasUnfilteredRows(in, input));
@@ -173,7 +171,7 @@ final class Propagation {
 
   private boolean restrict(Place side, FromItem.Join join) {
     // In ASOF and POSITIONAL joins, removing rows changes which rows match.
-    if (join.pairing() == FromItem.Pairing.OTHER || columns.merged(side.in(), join).isEmpty()) {
+    if (join.pairing() == FromItem.Pairing.OTHER || side.in().scopes().listMerged(join).isEmpty()) {
       return stop(Topic.UNSUPPORTED);
     }
     restrictedSides.add(side);
@@ -207,11 +205,11 @@ final class Propagation {
     return Expansion.listOwn(query, Query.Select.class).stream()
         .anyMatch(
             select ->
-                FromColumns.find(select.where(), Expr.Column.class).stream()
-                    .filter(column -> !FromColumns.name(column).startsWith("current_"))
+                Expr.findOwn(select.where(), Expr.Column.class).stream()
+                    .filter(column -> !JoinColumns.name(column).startsWith("current_"))
                     .anyMatch(
                         column ->
-                            columns.owner(in, FromColumns.items(select.from()), column) == null));
+                            in.scopes().findOwner(select.from().leaves(), column.path()) == null));
   }
 
   /** Ends the propagation with a doubt, which the choice of rows cannot resolve. */

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * twice, or it is joined with other columns of an unrelated table.
  */
 final class Roles {
-  private final FromColumns columns;
   private final List<Use> uses = new ArrayList<>();
   private final Map<Place, List<String>> lookupKeys = new HashMap<>();
   private final Set<Place> meetings;
@@ -63,8 +62,7 @@ final class Roles {
    */
   record Choice(List<Reference> references, List<String> names, @Nullable Topic doubt) {}
 
-  Roles(FromColumns columns, List<Reference> references) {
-    this.columns = columns;
+  Roles(List<Reference> references) {
     references.forEach(reference -> uses.add(use(reference)));
     this.meetings = meetings(uses);
   }
@@ -101,7 +99,7 @@ final class Roles {
     }
     List<Use> chosen = Stream.concat(matching.stream(), unknown.stream()).toList();
     List<String> missing =
-        reach.roles().stream().filter(role -> !FromColumns.containsName(names(), role)).toList();
+        reach.roles().stream().filter(role -> !JoinColumns.containsName(names(), role)).toList();
     if (!missing.isEmpty() && matching.isEmpty() && !chosen.isEmpty()) {
       return new Choice(chosen.stream().map(Use::reference).toList(), missing, Topic.MISSING_ROLE);
     }
@@ -191,7 +189,7 @@ final class Roles {
         entry.item(),
         item -> {
           Expansion in = item.in();
-          List<FromColumns.Link> links = links(entry);
+          List<JoinColumns.Link> links = links(entry);
           Set<RelationName> own = links.isEmpty() ? Set.of() : in.listRelations(item.node());
           return links.stream()
               .filter(link -> link.other() != null)
@@ -239,15 +237,14 @@ final class Roles {
   }
 
   /** Lists the equalities that join an entry with the other items of its SELECT. */
-  private List<FromColumns.Link> links(Entry entry) {
+  private List<JoinColumns.Link> links(Entry entry) {
     Query.Select select = (Query.Select) entry.select().node();
     Expansion in = entry.select().in();
-    List<FromColumns.Link> links =
-        columns.links(in, FromColumns.items(select.from()), select.where());
+    List<JoinColumns.Link> links = JoinColumns.links(in, select.from().leaves(), select.where());
     for (Node node = entry.through().parent();
         node instanceof FromItem.Join join;
         node = join.parent()) {
-      links.addAll(columns.links(in, join));
+      links.addAll(JoinColumns.links(in, join));
     }
     return links.stream().filter(link -> link.item() == entry.through()).toList();
   }

@@ -5,11 +5,11 @@ import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
-import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.scope.ScopeResolver;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,7 @@ public record QuerySources(
     return of(
         statement,
         resolution,
-        table -> resolution.key(table, defaultNamespace, resolution.defaultPin()),
+        ScopeResolver.of(statement, defaultNamespace, resolution),
         resolution.views().stream()
             .filter(view -> view.definition().macro() == null)
             .map(view -> ofView(view, resolution))
@@ -66,7 +65,7 @@ public record QuerySources(
     return of(
             view.definition().statement(),
             resolution,
-            table -> resolution.key(table, view),
+            ScopeResolver.of(view, resolution),
             List.of())
         .derive(view.name().toString(), true, view.columns());
   }
@@ -74,18 +73,17 @@ public record QuerySources(
   private static QuerySources of(
       ParsedStatement statement,
       Resolution resolution,
-      Function<TableReference, RelationKey> keys,
+      ScopeResolver scopes,
       List<Derivation> views) {
     if (statement.tables().isEmpty()) {
       return new QuerySources(List.of(), List.of(), List.of());
     }
-    Function<TableReference, @Nullable ResolvedRelation> relations =
-        table -> resolution.relations().get(keys.apply(table));
-    List<ResolvedRelation> direct = statement.references().stream().map(relations).toList();
+    List<ResolvedRelation> direct =
+        statement.tables().keySet().stream().map(scopes::findRelation).toList();
     List<ResolvedRelation> inMacros = listReadByMacros(direct, resolution);
     return new QuerySources(
         names(Stream.concat(direct.stream(), inMacros.stream())),
-        names(inMacros.stream()).isEmpty() ? ColumnSources.of(statement, relations) : null,
+        names(inMacros.stream()).isEmpty() ? ColumnLineage.of(statement.root(), scopes) : null,
         views);
   }
 

@@ -5,9 +5,7 @@ import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +32,11 @@ record JoinReader(
         "rollups support only inner and left joins of one table at a time");
     boolean outer = join.type() == FromItem.JoinType.LEFT;
     List<Term> on = mergeFields();
-    for (Expr conjunct : TermReader.conjuncts(join.condition())) {
+    for (Expr conjunct : Expr.conjuncts(join.condition())) {
       on.add(terms.require(conjunct));
     }
     if (join.pairing() == FromItem.Pairing.CROSS) {
-      for (Expr conjunct : TermReader.conjuncts(where)) {
+      for (Expr conjunct : Expr.conjuncts(where)) {
         Term term = terms.find(conjunct);
         if (term != null && isLink(term)) {
           on.add(term);
@@ -69,21 +67,15 @@ record JoinReader(
   /** Adds the right fields to the left scope, and returns the equalities of USING. */
   private List<Term> mergeFields() {
     List<Term> equalities = new ArrayList<>();
-    Set<String> merged = new HashSet<>();
     for (String name : join.using()) {
-      RowScope.Field first = left.find(List.of(name));
-      RowScope.Field second = right.find(List.of(name));
+      Term first = left.findTerm(List.of(name));
+      Term second = right.findTerm(List.of(name));
       if (first == null || second == null) {
         throw new Refusal("a table lacks a column of USING");
       }
-      equalities.add(Term.infix(Term.Kind.COMPARISON, "=", List.of(first.value(), second.value())));
-      merged.add(second.name());
+      equalities.add(Term.infix(Term.Kind.COMPARISON, "=", List.of(first, second)));
     }
-    for (RowScope.Field field : right.fields) {
-      left.fields.add(
-          new RowScope.Field(
-              field.label(), field.name(), field.term(), merged.contains(field.name())));
-    }
+    left.fields = left.fields.join(right.fields, join.using(), (first, _) -> first).orElseThrow();
     return equalities;
   }
 

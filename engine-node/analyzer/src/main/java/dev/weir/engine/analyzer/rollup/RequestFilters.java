@@ -61,7 +61,7 @@ final class RequestFilters {
   /** Adds the filters on a table or view to the scope of its rows. */
   void apply(RelationKey key, RowScope scope) {
     for (TableFilter filter : request.filters().shared().getOrDefault(key, List.of())) {
-      RowScope.Field field = scope.find(List.of(filter.column()));
+      Term field = scope.findTerm(List.of(filter.column()));
       if (field == null || filter.values().toString().contains(COLUMN)) {
         throw new Refusal("rollups do not support the filter on " + filter.column());
       }
@@ -70,11 +70,11 @@ final class RequestFilters {
               .filterSql()
               .apply(new TableFilter(filter.table(), COLUMN, filter.operator(), filter.values()));
       List<String> text = List.of(QUOTED_COLUMN.split("(" + sql + ")", -1));
-      List<Term> operands = Collections.nCopies(text.size() - 1, field.value());
+      List<Term> operands = Collections.nCopies(text.size() - 1, field);
       scope.filters.add(
           Term.of(Term.Kind.COMPARISON, "filter", text, operands)
               .asVariable()
-              .withGrain(grains.find(filter, field.value())));
+              .withGrain(grains.find(filter, field)));
       scope.rejectsNulls |= !filter.matchesNull();
     }
   }

@@ -1,5 +1,7 @@
 package dev.weir.engine.analyzer.rollup;
 
+import dev.weir.engine.analyzer.scope.Scope;
+import dev.weir.engine.analyzer.scope.Scope.Column;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowScope {
   final List<Table> tables = new ArrayList<>();
-  final List<Field> fields = new ArrayList<>();
+
+  /** The terms are lazy, because a statement uses few columns of a wide table. */
+  Scope<Supplier<Term>> fields = new Scope<>(List.of());
 
   /** The conjuncts of the WHERE clauses of inlined queries. */
   final List<Term> conditions = new ArrayList<>();
@@ -37,59 +41,29 @@ final class RowScope {
    */
   record Table(RollupShape.Source source, long rows) {}
 
-  /**
-   * A column of the FROM item.
-   *
-   * @param term lazy, because a statement uses few columns of a wide table
-   * @param merged whether USING has merged it into another column
-   */
-  record Field(String label, String name, Supplier<Term> term, boolean merged) {
-    Term value() {
-      return term.get();
-    }
-  }
-
   /** Returns the field that a name refers to; null if it refers to something outside the scope. */
-  @Nullable Field find(List<String> path) {
-    Field found = null;
-    for (Field field : fields) {
-      if (isSame(field.name, path.getLast())
-          && (path.size() == 1
-              ? !field.merged
-              : path.size() == 2 && isSame(field.label, path.getFirst()))) {
-        Refusal.unless(found == null, "a column name is ambiguous");
-        found = field;
-      }
-    }
+  @Nullable Column<Supplier<Term>> find(List<String> path) {
+    List<Column<Supplier<Term>>> found =
+        path.size() > 2
+            ? List.of()
+            : fields.find(path.size() == 1 ? "" : path.getFirst(), path.getLast());
+    Refusal.unless(found.size() <= 1, "a column name is ambiguous");
     Refusal.unless(
-        found != null || !mayResolve(path),
+        !found.isEmpty() || !fields.mayResolve(path),
         "a name refers to a whole row or a nested field, or has a namespace");
-    return found;
+    return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** Returns whether a name could refer to a field, to a part of a field or to a whole row. */
-  boolean mayResolve(List<String> path) {
-    for (Field field : fields) {
-      if (isSame(field.name, path.getFirst())) {
-        return true;
-      }
-      for (int i = 0; i < Math.max(1, path.size() - 1); i++) {
-        if (isSame(field.label, path.get(i))) {
-          return true;
-        }
-      }
-    }
-    return false;
+  /** Like {@link #find}, for the field's term. */
+  @Nullable Term findTerm(List<String> path) {
+    Column<Supplier<Term>> field = find(path);
+    return field == null ? null : field.value().get();
   }
 
   /** Gives all fields a label, and the leading fields new names. */
   void rename(String label, List<String> names) {
-    Refusal.unless(names.size() <= fields.size(), "a table has too many column aliases");
-    for (int i = 0; i < fields.size(); i++) {
-      Field field = fields.get(i);
-      fields.set(
-          i, new Field(label, i < names.size() ? names.get(i) : field.name, field.term, false));
-    }
+    Refusal.unless(names.size() <= fields.columns().size(), "a table has too many column aliases");
+    fields = fields.rename(label, names);
   }
 
   /** Returns a shape over these tables. The largest eligible table is the fact table. */
@@ -109,21 +83,5 @@ final class RowScope {
           "the fact table is joined with itself");
     }
     return new RollupShape(sources, fact, List.copyOf(keys), List.copyOf(partials));
-  }
-
-  static boolean isSame(String first, String second) {
-    return first.length() == second.length()
-        && (first.equals(second) || fold(first).equals(fold(second)));
-  }
-
-  /** DuckDB ignores only the case of ASCII letters. */
-  static String fold(String name) {
-    char[] characters = name.toCharArray();
-    for (int i = 0; i < characters.length; i++) {
-      if (characters[i] < 0x80) {
-        characters[i] = Character.toLowerCase(characters[i]);
-      }
-    }
-    return new String(characters);
   }
 }

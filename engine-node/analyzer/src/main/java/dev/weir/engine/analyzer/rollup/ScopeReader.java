@@ -8,6 +8,8 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.resolve.ViewColumns;
+import dev.weir.engine.analyzer.scope.Scope;
+import dev.weir.engine.analyzer.scope.Scope.Column;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
@@ -160,22 +162,23 @@ final class ScopeReader {
     scope.tables.add(
         new RowScope.Table(new RollupShape.Source(key, "", " AS " + alias), countRows(table)));
     ColumnTypes logical = table.types();
+    List<Column<Supplier<Term>>> fields = new ArrayList<>();
     for (NestedField field : table.schema().columns()) {
-      scope.fields.add(
-          new RowScope.Field("", field.name(), new Column(table, logical, field, alias), false));
+      fields.add(new Column<>(field.name(), new ColumnTerm(table, logical, field, alias)));
     }
+    scope.fields = new Scope<>(fields);
     return scope;
   }
 
   /** Creates the term of a table's column on first use. */
-  private static final class Column implements Supplier<Term> {
+  private static final class ColumnTerm implements Supplier<Term> {
     private final ResolvedTable table;
     private final ColumnTypes types;
     private final NestedField field;
     private final String alias;
     private @Nullable Term term;
 
-    Column(ResolvedTable table, ColumnTypes types, NestedField field, String alias) {
+    ColumnTerm(ResolvedTable table, ColumnTypes types, NestedField field, String alias) {
       this.table = table;
       this.types = types;
       this.field = field;
@@ -221,13 +224,13 @@ final class ScopeReader {
     }
     RowScope scope = read(select.from(), select.where(), view, position);
     TermReader terms = terms(scope);
-    for (Expr conjunct : TermReader.conjuncts(select.where())) {
+    for (Expr conjunct : Expr.conjuncts(select.where())) {
       scope.conditions.add(terms.require(conjunct));
     }
     if (select.qualify() != null) {
       JoinReader.retainUniquenessCheck(select.qualify(), scope, terms, aliasOf(position));
     }
-    List<RowScope.Field> fields = new ArrayList<>();
+    List<Column<Supplier<Term>>> fields = new ArrayList<>();
     for (Expr item : select.items()) {
       fields.addAll(
           item instanceof Expr.Star star
@@ -236,37 +239,29 @@ final class ScopeReader {
     }
     Set<Supplier<Term>> values = Collections.newSetFromMap(new IdentityHashMap<>());
     Set<String> names = new HashSet<>();
-    for (RowScope.Field field : fields) {
-      scope.computes |= !values.add(field.term());
+    for (Column<Supplier<Term>> field : fields) {
+      scope.computes |= !values.add(field.value());
       Refusal.unless(
-          field.name().isEmpty() || names.add(RowScope.fold(field.name())),
+          field.name().isEmpty() || names.add(Scope.fold(field.name())),
           "a subquery has two columns of the same name");
     }
-    scope.fields.clear();
-    scope.fields.addAll(fields);
+    scope.fields = new Scope<>(fields);
     return scope;
   }
 
-  private static List<RowScope.Field> expand(Expr.Star star, RowScope scope) {
-    List<RowScope.Field> fields = new ArrayList<>();
-    for (RowScope.Field field : scope.fields) {
-      if (star.qualifier().isEmpty()
-          ? !field.merged()
-          : RowScope.isSame(field.label(), star.qualifier())) {
-        fields.add(field);
-      }
-    }
+  private static List<Column<Supplier<Term>>> expand(Expr.Star star, RowScope scope) {
+    List<Column<Supplier<Term>>> fields = scope.fields.expand(star.qualifier());
     if (!star.isPlain() || fields.isEmpty() || !star.alias().isEmpty()) {
       throw TermReader.unsupported(star);
     }
     return fields;
   }
 
-  private RowScope.Field fieldOf(Expr item, RowScope scope, TermReader terms) {
-    RowScope.Field field = item instanceof Expr.Column column ? scope.find(column.path()) : null;
+  private Column<Supplier<Term>> fieldOf(Expr item, RowScope scope, TermReader terms) {
+    Column<Supplier<Term>> field =
+        item instanceof Expr.Column column ? scope.find(column.path()) : null;
     if (field != null) {
-      return new RowScope.Field(
-          "", item.alias().isEmpty() ? field.name() : item.alias(), field.term(), false);
+      return new Column<>(item.alias().isEmpty() ? field.name() : item.alias(), field.value());
     }
     scope.computes = true;
     Term term = terms.require(item);
@@ -277,9 +272,9 @@ final class ScopeReader {
       String type = types.of(term);
       Refusal.unless(!term.sql().contains("NULL"), "a column of a subquery may be a constant NULL");
       Term constant = Term.column(item.alias(), Term.cast(term, type).sql(), type);
-      return new RowScope.Field("", item.alias(), () -> constant, false);
+      return new Column<>(item.alias(), () -> constant);
     }
-    return new RowScope.Field("", item.alias(), () -> term, false);
+    return new Column<>(item.alias(), () -> term);
   }
 
   private static String aliasOf(int position) {

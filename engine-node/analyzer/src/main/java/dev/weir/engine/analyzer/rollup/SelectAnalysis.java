@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.rollup;
 
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.scope.Scope;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
@@ -124,15 +125,15 @@ final class SelectAnalysis {
       String name = item.alias();
       if (!name.isEmpty()) {
         Refusal.unless(!TermReader.isClockKeyword(name), "an alias hides the current time");
-        aliases.put(RowScope.fold(name), item);
+        aliases.put(Scope.fold(name), item);
       } else if (item instanceof Expr.Column column) {
         name = column.path().getLast();
       }
       // A replaced column gets an alias, which would compete with another of the same name.
-      if (!name.isEmpty() && !names.add(RowScope.fold(name))) {
+      if (!name.isEmpty() && !names.add(Scope.fold(name))) {
         for (Expr.Column column : select.findAll(Expr.Column.class)) {
           Refusal.unless(
-              column.path().size() > 1 || !RowScope.isSame(column.path().getFirst(), name),
+              column.path().size() > 1 || !Scope.isSame(column.path().getFirst(), name),
               "two result columns have the same name");
         }
       }
@@ -142,7 +143,7 @@ final class SelectAnalysis {
   private void readRows() {
     conditions.addAll(scope.filters);
     conditions.addAll(scope.conditions);
-    for (Expr conjunct : TermReader.conjuncts(select.where())) {
+    for (Expr conjunct : Expr.conjuncts(select.where())) {
       Term term = terms.find(conjunct);
       if (term == null) {
         retained.add(conjunct);
@@ -221,7 +222,7 @@ final class SelectAnalysis {
 
   private @Nullable Expr findAliased(Node node) {
     return node instanceof Expr.Column column && column.path().size() == 1
-        ? aliases.get(RowScope.fold(column.path().getFirst()))
+        ? aliases.get(Scope.fold(column.path().getFirst()))
         : null;
   }
 
@@ -330,7 +331,7 @@ final class SelectAnalysis {
     for (Expr expression : subquery.findAll(Expr.class)) {
       boolean independent = !(expression instanceof Expr.Positional);
       if (expression instanceof Expr.Column column) {
-        independent = !scope.mayResolve(column.path()) || isLocal(column);
+        independent = !scope.fields.mayResolve(column.path()) || isLocal(column);
       } else if (expression instanceof Expr.Call call) {
         independent =
             !TermReader.isMethod(call)
@@ -344,7 +345,7 @@ final class SelectAnalysis {
   private boolean mayReadKeyAlias(Node subquery) {
     for (Expr.Column column : subquery.findAll(Expr.Column.class)) {
       for (String name : column.path()) {
-        Expr item = aliases.get(RowScope.fold(name));
+        Expr item = aliases.get(Scope.fold(name));
         if (item != null
             && !PartialAggregates.occurWithin(item)
             && !isWithin(column, item)

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.rollup;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.scope.Scope;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
@@ -166,7 +167,7 @@ final class StatementRewriter {
   private void retainName(Query.Select select, Node child, @Nullable SelectAnalysis analysis) {
     for (Expr item : select.items()) {
       if (item == child && item.alias().isEmpty() && !(item instanceof Expr.Star)) {
-        RowScope.Field field =
+        Scope.Column<?> field =
             analysis != null && item instanceof Expr.Column column
                 ? analysis.scope.find(column.path())
                 : null;

@@ -1,6 +1,9 @@
 package dev.weir.engine.analyzer.rollup;
 
 import dev.weir.engine.analyzer.refresh.RowExpressions;
+import dev.weir.engine.analyzer.scope.Scope;
+import dev.weir.engine.analyzer.scope.ScopeResolver;
+import dev.weir.engine.analyzer.scope.Source;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
@@ -70,7 +73,7 @@ final class TermReader {
   }
 
   static boolean isClockKeyword(String name) {
-    String folded = RowScope.fold(name);
+    String folded = Scope.fold(name);
     return isClock(folded) && folded.startsWith("current_");
   }
 
@@ -87,18 +90,6 @@ final class TermReader {
   static boolean isMethod(Expr.Call call) {
     List<String> path = call.path();
     return path.size() > 2 || (path.size() == 2 && !path.getFirst().equals("main"));
-  }
-
-  static List<Expr> conjuncts(@Nullable Expr condition) {
-    List<Expr> conjuncts = new ArrayList<>();
-    if (condition instanceof Expr.Operation and && and.operator() == Operator.AND) {
-      for (Expr operand : and.operands()) {
-        conjuncts.addAll(conjuncts(operand));
-      }
-    } else if (condition != null) {
-      conjuncts.add(condition);
-    }
-    return conjuncts;
   }
 
   /** Returns the term of an expression, or refuses its innermost unsupported part. */
@@ -126,14 +117,22 @@ final class TermReader {
           if (term != null
               && expression instanceof Expr.Column column
               && column.path().size() == 1) {
-            unqualified.add(RowScope.fold(column.path().getFirst()));
+            unqualified.add(column.path().getFirst());
           }
         });
+    if (unqualified.isEmpty()) {
+      return;
+    }
+    // A view can have more columns than the catalog lists.
+    Scope<Source> derived =
+        ScopeResolver.withoutCatalog()
+            .resolve(joined)
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "a column name may be ambiguous, because a joined subquery does not list its columns"));
     Refusal.unless(
-        unqualified.isEmpty()
-            || DerivedColumns.list(joined).stream()
-                .map(RowScope::fold)
-                .noneMatch(unqualified::contains),
+        unqualified.stream().allMatch(name -> derived.find("", name).isEmpty()),
         "a column name is ambiguous");
   }
 
@@ -193,11 +192,11 @@ final class TermReader {
   }
 
   private @Nullable Term column(Expr.Column column) {
-    RowScope.Field field = scope.find(column.path());
+    Term field = scope.findTerm(column.path());
     if (field != null) {
-      return field.value();
+      return field;
     }
-    String name = RowScope.fold(String.join(".", column.path()));
+    String name = Scope.fold(String.join(".", column.path()));
     return isClockKeyword(name) ? Term.constant(Term.Kind.CALL, name, name).asVariable() : null;
   }
 

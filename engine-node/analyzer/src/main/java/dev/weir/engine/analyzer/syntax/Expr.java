@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.syntax;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,39 @@ public sealed interface Expr extends Node {
     return this instanceof Call call && call.name().equals(WIDEN) && call.arguments().size() == 1
         ? call.arguments().getFirst()
         : this;
+  }
+
+  /** Returns the name of a select item; empty if DuckDB generates it from the item's SQL. */
+  default String resultName() {
+    return alias().isEmpty() && this instanceof Column column ? column.path().getLast() : alias();
+  }
+
+  /** Splits a condition at AND. */
+  static List<Expr> conjuncts(@Nullable Expr condition) {
+    List<Expr> conjuncts = new ArrayList<>();
+    if (condition instanceof Operation and && and.operator() == Operator.AND) {
+      for (Expr operand : and.operands()) {
+        conjuncts.addAll(conjuncts(operand));
+      }
+    } else if (condition != null) {
+      conjuncts.add(condition);
+    }
+    return conjuncts;
+  }
+
+  /** Lists the nodes of a type in an expression, outside its subqueries. */
+  static <T extends Expr> List<T> findOwn(@Nullable Expr root, Class<T> type) {
+    List<T> found = new ArrayList<>();
+    if (root != null) {
+      root.walk(
+          node -> {
+            if (type.isInstance(node)) {
+              found.add(type.cast(node));
+            }
+            return !(node instanceof Query);
+          });
+    }
+    return found;
   }
 
   /** Returns whether two expressions differ at most in their position and their own alias. */

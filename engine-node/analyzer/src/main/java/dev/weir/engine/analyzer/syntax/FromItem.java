@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.syntax;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,19 @@ public sealed interface FromItem extends Node {
   /** Returns the name that qualifies the item's columns: its alias, or else its table name. */
   default String label() {
     return alias().isEmpty() && this instanceof Table table ? table.path().getLast() : alias();
+  }
+
+  /** Lists the items of a join from left to right, with nested joins flattened; else this item. */
+  default List<FromItem> leaves() {
+    List<FromItem> items = new ArrayList<>();
+    walk(
+        node -> {
+          if (node instanceof FromItem item && !(node instanceof Join)) {
+            items.add(item);
+          }
+          return node instanceof Join;
+        });
+    return items;
   }
 
   /** The name of a table, view or CTE, optionally with {@code AT (atUnit => at)}. */
