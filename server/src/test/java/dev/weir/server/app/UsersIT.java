@@ -106,6 +106,7 @@ class UsersIT {
     assertThat(ines.call("GET /tokens")).hasSize(1);
     assertThat(admin.audit("object=of%20INES&outcome=OK"))
         .containsExactly("ines accept Invitation of ines OK");
+    assertThat(admin.audit("action=INVITE&object=ines")).contains("admin invite User ines OK");
     assertThat(admin.audit("action=accept&object=ines&outcome=FAILED")).hasSize(7);
     assertThat(admin.audit("object=ines&from=0&to=1000")).isEmpty();
     assertThat(new InvitationRepository(database).find(secret)).isEmpty();

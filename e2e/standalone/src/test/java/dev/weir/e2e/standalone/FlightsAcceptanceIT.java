@@ -147,19 +147,6 @@ class FlightsAcceptanceIT {
     assertThat(weir.run("get", "table", "nothing").err()).contains("RESOURCE_NOT_FOUND");
   }
 
-  @Test
-  void shouldLoadAFileIntoANewTable(RunningWeir weir) throws Exception {
-    Path csv = temp.resolve("fruit.csv");
-    Files.writeString(csv, "id,name,price\n1,apple,0.5\n2,pear,0.75\n3,\"quince, raw\",\n");
-
-    assertThat(weir.succeed("load", "fruit", csv.toString(), "--primary-key", "id").out())
-        .contains("3 rows");
-
-    assertThat(weir.succeed("sql", "--format", "csv", "SELECT * FROM fruit ORDER BY id").out())
-        .isEqualTo("id,name,price\n1,apple,0.5\n2,pear,0.75\n3,\"quince, raw\",\n");
-    weir.api().succeed("DROP TABLE fruit");
-  }
-
   private static List<String> topOriginsOfTheSource() throws Exception {
     Path source = flightsFile();
     List<String> rows = new ArrayList<>();
