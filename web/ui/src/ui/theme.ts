@@ -20,14 +20,19 @@ function storedChoice(): ThemeChoice {
 }
 
 let choice = storedChoice();
-const resolve = (): Theme => (choice === 'system' ? (system.matches ? 'dark' : 'light') : choice);
+// Read only once: Chromium sends no change event if `matches` is read between a change and the next frame.
+let systemIsDark = system.matches;
+const resolve = (): Theme => (choice === 'system' ? (systemIsDark ? 'dark' : 'light') : choice);
 
 function apply() {
   document.documentElement.classList.toggle('dark', resolve() === 'dark');
   document.documentElement.classList.toggle('light', resolve() === 'light');
   for (const listener of listeners) listener();
 }
-system.addEventListener('change', apply);
+system.addEventListener('change', ({ matches }) => {
+  systemIsDark = matches;
+  apply();
+});
 
 export function chooseTheme(next: ThemeChoice) {
   choice = next;
