@@ -8,16 +8,16 @@ const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'bes
 const COLORS = ['color-contrast', 'link-in-text-block'];
 const PHONE = { width: 320, height: 640 };
 
-async function seriousViolations(page, rules) {
-  const { violations } = await page.evaluate(
-    (runOnly) => window.axe.run(document, { runOnly, resultTypes: ['violations'] }),
-    rules,
+async function seriousViolations(page, tagsOrRules) {
+  const violations = await page.evaluate(async (runOnly) => {
+    // The lesser rules take a third of the time. axe.getRules() omits the impact of a rule.
+    const lesser = window.axe._audit.rules.filter(({ impact }) => ['minor', 'moderate'].includes(impact));
+    const rules = Object.fromEntries(lesser.map(({ id }) => [id, { enabled: false }]));
+    return (await window.axe.run(document, { runOnly, rules, resultTypes: ['violations'] })).violations;
+  }, tagsOrRules);
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary}`),
   );
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) =>
-      nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary}`),
-    );
 }
 
 /** Asserts that a page in the light theme has no serious axe violation in either theme, and fits a phone. */

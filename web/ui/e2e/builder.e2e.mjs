@@ -102,7 +102,7 @@ describe('a dashboard built in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('resolves a conflict when two users save it', async () => {
+  test('resolves a conflict when two users save it, and restores unsaved changes after a reload', async () => {
     const page = await open(`/d/${slug}/edit`);
     await page.getByLabel('Dashboard title').fill(`${title}!`);
     const { resource } = await (await api(slug)).json();
@@ -118,10 +118,8 @@ describe('a dashboard built in the browser', () => {
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
     assert.equal((await (await api(slug)).json()).resource.spec.visibility, 'Everyone', 'the sharing stays');
-  });
 
-  test('restores unsaved changes after the page is closed', async () => {
-    const page = await open(`/d/${slug}/edit`);
+    await page.goto(`${url}/d/${slug}/edit`);
     await page.getByLabel('Dashboard title').fill('Not saved');
     page.on('dialog', (dialog) => dialog.accept());
     await page.reload();

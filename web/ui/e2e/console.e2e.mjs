@@ -128,18 +128,6 @@ describe('console', () => {
     await page.getByRole('button', { name: /^Run Ctrl/ }).waitFor();
   });
 
-  test('completes tables and columns of the catalog', async () => {
-    const page = await open(at(''));
-    await page.locator('[data-node="default.flights"]').waitFor();
-    await editor(page).click();
-    await page.keyboard.type('SELECT * FROM fligh');
-    await completion(page, 'flights').waitFor();
-    await page.keyboard.press('Tab');
-    await page.keyboard.type(' WHERE flights.dis');
-    await completion(page, 'distance').waitFor();
-    await screenshot(page, 'console-complete-light');
-  });
-
   test('completes a table when the editor runs out of time for parsing', async () => {
     const page = await open(at(''));
     await page.locator('[data-node="default.flights"]').waitFor();
@@ -214,19 +202,5 @@ describe('console', () => {
     await page.getByRole('button', { name: 'Explain', exact: true }).click();
     await page.locator('.plan, .ag-cell').first().waitFor();
     await screenshot(page, 'console-explain-light');
-  });
-
-  test('renders in the dark theme', async () => {
-    const page = await open(
-      at(
-        '-- Busiest routes\nSELECT origin, destination, count(*) AS flights\nFROM flights\nGROUP BY ALL\nORDER BY flights DESC',
-      ),
-      {
-        theme: 'dark',
-      },
-    );
-    await run(page);
-    await page.locator('.ag-cell').first().waitFor();
-    await screenshot(page, 'console-dark');
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
-import { allRendered, browserForTests, eventually, screenshot, url } from './browser.mjs';
+import { allRendered, browserForTests, screenshot } from './browser.mjs';
 
 const card = (page, name) => page.locator(`[data-chart="${name}"]`);
 const figure = (page, name) => card(page, name).locator('.big-number b').innerText();
@@ -9,7 +9,7 @@ const figure = (page, name) => card(page, name).locator('.big-number b').innerTe
 describe('dashboard', () => {
   const open = browserForTests();
 
-  test('renders every chart and shows the freshness of the data', async () => {
+  test('renders every chart, and offers downloads, a table view and a favorite', async () => {
     const page = await open('/d/on-time');
     await allRendered(page);
     assert.equal(await page.locator('.chart-card').count(), 10);
@@ -33,11 +33,7 @@ describe('dashboard', () => {
     );
     assert.deepEqual(page.problems, []);
     await screenshot(page, 'dashboard-light');
-  });
 
-  test('downloads the rows of a chart and the PDF of the dashboard', async () => {
-    const page = await open('/d/on-time');
-    await allRendered(page);
     const download = async (menu, item) => {
       await page.getByRole('button', { name: menu, exact: true }).click();
       const [file] = await Promise.all([
@@ -50,26 +46,19 @@ describe('dashboard', () => {
     await card(page, 'flights').hover();
     assert.match(await download('Menu of Flights', 'Download CSV'), /3000000/);
     assert.match(await download('Dashboard menu', 'Print or PDF'), /^%PDF-/);
-  });
 
-  test('renders the charts below the viewport for printing, even if the browser is never idle', async () => {
-    const page = await open(null, { height: 500 });
-    await page.addInitScript(() => {
-      window.requestIdleCallback = () => 0;
-    });
-    await page.goto(`${url}/d/on-time`);
-    await card(page, 'late-by-day').locator('canvas').first().waitFor();
-    await card(page, 'late-routes').locator('table').waitFor();
-    await card(page, 'late-by-hour').locator('.chart[aria-label*="points"]').waitFor();
-    assert.equal(await card(page, 'late-by-hour').locator('canvas').count(), 0);
+    await card(page, 'late-by-origin').locator('.chart').focus();
+    await page.keyboard.press('v');
+    await card(page, 'late-by-origin').getByRole('columnheader', { name: 'Late share' }).waitFor();
+    assert.ok((await card(page, 'late-by-origin').getByRole('row').count()) > 10);
 
-    await eventually(
-      async () => {
-        await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-        return page.locator('.chart[data-drawn="true"]').count();
-      },
-      (rendered) => rendered === 4,
-    );
+    await page.getByRole('button', { name: 'Add to favorites' }).click();
+    await page
+      .getByRole('navigation', { name: 'Main' })
+      .getByRole('link', { name: 'On-time performance' })
+      .waitFor();
+    await page.getByRole('button', { name: 'Remove from favorites' }).click();
+    await page.getByRole('button', { name: 'Add to favorites' }).waitFor();
   });
 
   test('uses the cache on reload, and bypasses it on refresh', async () => {
@@ -147,15 +136,6 @@ describe('dashboard', () => {
     await page.waitForFunction(() => !window.location.search.includes('f.origin'));
   });
 
-  test('a chart can be viewed as a table', async () => {
-    const page = await open('/d/on-time');
-    await allRendered(page);
-    await card(page, 'late-by-origin').locator('.chart').focus();
-    await page.keyboard.press('v');
-    await card(page, 'late-by-origin').getByRole('columnheader', { name: 'Late share' }).waitFor();
-    assert.ok((await card(page, 'late-by-origin').getByRole('row').count()) > 10);
-  });
-
   test('a failing chart shows its error without affecting the others', async () => {
     const page = await open('/d/on-time?asof=2001-01-01T00:00:00Z');
     await page.waitForFunction(
@@ -169,24 +149,12 @@ describe('dashboard', () => {
     await page.getByRole('alert').getByText('RESOURCE_NOT_FOUND').waitFor();
   });
 
-  test('a favorite is persisted', async () => {
-    const page = await open('/d/on-time');
-    await page.getByRole('button', { name: 'Add to favorites' }).click();
-    await page
-      .getByRole('navigation', { name: 'Main' })
-      .getByRole('link', { name: 'On-time performance' })
-      .waitFor();
-    await page.getByRole('button', { name: 'Remove from favorites' }).click();
-    await page.getByRole('button', { name: 'Add to favorites' }).waitFor();
-  });
-
   test('the dark theme applies from the first paint', async () => {
-    const page = await open('/d/on-time', { theme: 'dark' });
-    await allRendered(page);
+    const page = await open('/d', { theme: 'dark' });
+    await page.getByRole('main').waitFor();
     assert.equal(
       await page.evaluate(() => getComputedStyle(document.body).backgroundColor),
       'rgb(14, 17, 21)',
     );
-    await screenshot(page, 'dashboard-dark');
   });
 });

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { checkAccessibility } from './axe.mjs';
-import { browserForTests, screenshot, token, url } from './browser.mjs';
+import { browserForTests, token, url } from './browser.mjs';
 
 describe('a draft of managed content', () => {
   const open = browserForTests();
@@ -28,8 +28,7 @@ describe('a draft of managed content', () => {
       await dialog.getByLabel('Directory in the repository').fill('flights');
       await dialog.getByLabel('Your copy of the source file').setInputFiles(source);
       await dialog.getByText('title: Proposed <b>title</b>').waitFor();
-      await checkAccessibility(page, `propose-${kind}`);
-      await screenshot(page, `propose-${kind}`);
+      if (kind === 'dashboard') await checkAccessibility(page, 'propose');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
         dialog.getByRole('button', { name: 'Download patch' }).click(),

@@ -10,7 +10,7 @@ const focused = (page) =>
 describe('keyboard only', () => {
   const open = browserForTests();
 
-  test('navigates to every section with shortcuts', async () => {
+  test('navigates to every section with shortcuts, and to a column with the command palette', async () => {
     const page = await open('/');
     await page.getByRole('heading', { name: 'Home' }).waitFor();
     for (const [character, path] of [
@@ -30,11 +30,7 @@ describe('keyboard only', () => {
     await screenshot(page, 'keys-light');
     await page.keyboard.press('Escape');
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor({ state: 'detached' });
-  });
 
-  test('finds a column with the command palette', async () => {
-    const page = await open('/');
-    await page.getByRole('heading', { name: 'Home' }).waitFor();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill('delay');
     await page.getByRole('option', { name: /delay/ }).first().waitFor();

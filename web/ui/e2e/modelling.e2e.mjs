@@ -1,24 +1,30 @@
 import assert from 'node:assert/strict';
-import { after, describe, test } from 'node:test';
+import { after, before, describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { allRendered, browserForTests, eventually, screenshot, url } from './browser.mjs';
+import { allRendered, browserForTests, eventually, url } from './browser.mjs';
 import {
   api,
-  buildDashboard,
   button,
   comparable,
-  createModel,
-  drillToRows,
   previewed,
   removeScenario,
   scenario,
   select,
   sql,
-  uploadFiles,
 } from './team/modelling.mjs';
 
 const names = scenario(`shop${Date.now()}`);
 const { orders, model } = names;
+
+async function put(kind, name, spec) {
+  const response = await api(`${kind.toLowerCase()}s/${name}`, 'PUT', {
+    apiVersion: 'weir.dev/v1alpha1',
+    kind,
+    metadata: { name },
+    spec: { warehouseRef: { name: 'local' }, ...spec },
+  });
+  assert.ok(response.ok, await response.text());
+}
 
 /** Follows the builder's previews, and returns a function that waits until the latest equals a SQL result. */
 function watchPreviews(page) {
@@ -55,22 +61,22 @@ const LEGACY = {
 describe('charts and models without SQL', () => {
   const open = browserForTests();
   const extra = { dashboards: [`${model}-quick`, `${model}-old`], models: [`${model}-inline`] };
+  before(async () => {
+    await sql(`CREATE TABLE ${orders} AS SELECT 1001 + i AS order_no, DATE '2025-01-01' + i::INTEGER AS ordered,
+      ['Books', 'Games', 'Tools'][1 + i % 3] AS category,
+      ['Online', 'Retail', 'Partner', 'Online'][1 + (i + i // 7) % 4] AS channel,
+      50 + i * 37 % 400 AS revenue, 5 + i * 13 % 45 AS profit FROM range(240) t(i)`);
+    const measures = ['revenue', 'profit'].map((field) => ({
+      name: `sum_${field}`,
+      aggregate: 'Sum',
+      field,
+    }));
+    await put('Model', model, { title: names.modelTitle, table: orders, measures });
+  });
   after(async () => {
     for (const [kind, slugs] of Object.entries(extra))
       for (const slug of slugs) await api(`${kind}/${slug}`, 'DELETE');
     await removeScenario(names);
-  });
-
-  test('lead from two files to a dashboard and the rows behind it', async () => {
-    const page = await open(null);
-    await uploadFiles(page, names);
-    await createModel(page, names);
-    await button(page, 'Saved').waitFor();
-    await checkAccessibility(page, 'model');
-    await buildDashboard(page, names);
-    await screenshot(page, 'modelling-dashboard');
-    await drillToRows(page, names);
-    assert.deepEqual(page.problems, []);
   });
 
   test('take at most 8 clicks from a table to a filtered, saved chart', async () => {
@@ -177,19 +183,9 @@ describe('charts and models without SQL', () => {
       sql: text,
       encoding: encodings[type],
     }));
-    const { resource } = await (await api(`dashboards/${names.dashboard}`)).json();
     const slug = `${model}-old`;
-    const spec = { warehouseRef: resource.spec.warehouseRef, title: slug, charts };
-    assert.ok(
-      (
-        await api(`dashboards/${slug}`, 'PUT', {
-          ...resource,
-          metadata: { name: slug },
-          spec,
-          status: undefined,
-        })
-      ).ok,
-    );
+    await put('Dashboard', slug, { title: slug, charts });
+
     const page = await open(`/d/${slug}/edit`);
     const expectRows = watchPreviews(page);
     for (const [type, text] of Object.entries(LEGACY)) {

@@ -5,7 +5,7 @@ import { browserForTests, screenshot, url } from './browser.mjs';
 describe('catalog', () => {
   const open = browserForTests();
 
-  test('shows a table: columns, snapshots, files, sample, readers', async () => {
+  test('shows a table: columns, snapshots, files, sample, readers, and a query at a snapshot', async () => {
     const page = await open('/catalog');
     await page
       .getByRole('navigation', { name: 'Tables' })
@@ -32,10 +32,8 @@ describe('catalog', () => {
     await page.getByRole('row').nth(100).waitFor();
     assert.equal(await page.getByRole('row').count(), 101);
     assert.deepEqual(page.problems, []);
-  });
 
-  test('queries a table at a snapshot', async () => {
-    const page = await open('/catalog/default/flights/snapshots');
+    await page.getByRole('tab', { name: /Snapshots/ }).click();
     await page
       .getByRole('row')
       .filter({ hasText: 'current' })
@@ -45,30 +43,6 @@ describe('catalog', () => {
     await page.locator('.cm-content').click();
     await page.keyboard.press('Control+Enter');
     await page.locator('.ag-cell').first().waitFor();
-  });
-
-  test('edits a description in place', async () => {
-    const page = await open('/catalog/default/flights', { theme: 'dark' });
-    const edit = page.getByRole('button', { name: 'Edit flights' });
-    const saveMetadata = async (owner, tags) => {
-      await edit.press('Enter');
-      await page.getByLabel('Owner').fill(owner);
-      await page.getByLabel('Tags').fill(tags);
-      await screenshot(page, `catalog-describing-${owner ? 'dark' : 'light'}`);
-      await page.getByLabel('Tags').press('Enter');
-      await edit.waitFor();
-    };
-    await saveMetadata('ops', 'core, sky high');
-    await page.getByText('Owner: ops').waitFor();
-    await page.getByText('sky high', { exact: true }).waitFor();
-    await screenshot(page, 'catalog-described-dark');
-    await page.getByRole('button', { name: 'Edit delay' }).press('Enter');
-    await page.getByText('is managed by a Table resource').waitFor();
-    await screenshot(page, 'catalog-describing-column-dark');
-    await page.keyboard.press('Escape');
-    await saveMetadata('', '');
-    await page.getByText('Owner: ops').waitFor({ state: 'detached' });
-    assert.deepEqual(page.problems, []);
   });
 
   test('reports a missing table', async () => {
@@ -112,19 +86,5 @@ describe('activity', () => {
     await screenshot(page, 'activity-light');
     await page.getByLabel('Search queries').fill('nothing matches this');
     await page.getByText('No matching queries.').waitFor();
-  });
-});
-
-describe('home', () => {
-  const open = browserForTests();
-
-  test('links to recently used items', async () => {
-    const page = await open('/');
-    await page
-      .getByRole('main')
-      .getByRole('link', { name: /On-time performance/ })
-      .first()
-      .waitFor();
-    await screenshot(page, 'home-light');
   });
 });

@@ -16,7 +16,7 @@ describe('session', () => {
     assert.ok(!page.url().includes(token), 'the history does not keep it either');
   });
 
-  test('without a session every page redirects to the sign-in form, and back afterwards', async () => {
+  test('without a session every page redirects to the sign-in form, and signing out ends the session', async () => {
     const page = await open('/d?x=1', { signedIn: false });
     await page.waitForURL(/\/login\?next=/);
     await screenshot(page, 'login-light');
@@ -27,10 +27,7 @@ describe('session', () => {
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.waitForURL(`${url}/d?x=1`);
     await page.getByRole('heading', { name: 'Dashboards' }).waitFor();
-  });
 
-  test('signing out ends the session', async () => {
-    const page = await open('/');
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.waitForURL(/\/login/);
     await page.goto(`${url}/`);
