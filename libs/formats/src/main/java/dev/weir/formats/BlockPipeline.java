@@ -112,7 +112,7 @@ record BlockPipeline(Path file, BlockSyntax syntax, int blockBytes) {
         default -> throw new IllegalStateException(failure);
       }
     }
-    throw ReadFailures.toWeirException(new ClosedByInterruptException(), null);
+    throw ReadFailures.toWeirException(new ClosedByInterruptException());
   }
 
   private static final class Splitter {

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** Extracts the complete lines or objects from the truncated beginning of a text file. */
 public final class FilePrefix {
@@ -59,8 +57,8 @@ public final class FilePrefix {
     try (RandomAccessFile text = new RandomAccessFile(file.toFile(), "rw")) {
       byte[] start = new byte[(int) Math.min(text.length(), 1 << 16)];
       text.readFully(start);
-      Optional<Charset> marked = CharsetDetector.detectFromPrefix(start);
-      boolean wide = marked.isPresent() && marked.get().name().startsWith("UTF-16");
+      // In UTF-16, the terminator has a second byte.
+      boolean wide = TextSource.hasZero(start);
       if (end > 0) {
         text.setLength(Math.min(text.length(), wide ? end + end % 2 : end));
       }

@@ -29,8 +29,7 @@ import java.util.Set;
  * @param columns the column index of each key
  * @param count the number of complete objects
  */
-record JsonObjects(
-    TextSource source, Map<String, Integer> columns, long count, FileOption.Tool tool)
+record JsonObjects(TextSource source, Map<String, Integer> columns, long count)
     implements RowOrigin {
   /** Maximum characters of a key. Keys are retained while the whole file is read. */
   private static final int KEY_LENGTH_MAX = 1_000;
@@ -74,14 +73,14 @@ record JsonObjects(
     } catch (IOException failure) {
       throw source.toReadError(failure);
     }
-    return new JsonObjects(source, columns(all, conflicting), count, options.tool());
+    return new JsonObjects(source, columns(all, conflicting), count);
   }
 
   /** Takes the keys from a file that has already been scanned. */
   static JsonObjects of(TextSource source, TextOptions options, CleanFile clean) {
     Map<String, Integer> columns = new LinkedHashMap<>();
     clean.names().forEach(key -> columns.put(key, columns.size()));
-    return new JsonObjects(source, columns, clean.profile().rowCount(), options.tool());
+    return new JsonObjects(source, columns, clean.profile().rowCount());
   }
 
   private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> conflicting)
@@ -189,7 +188,7 @@ record JsonObjects(
 
   @Override
   public List<FileNote> notes() {
-    return source.notes(tool);
+    return source.notes();
   }
 
   @Override

@@ -5,9 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import org.jspecify.annotations.Nullable;
 
 /** Converts I/O failures while reading an input file to user-facing errors. */
 final class ReadFailures {
@@ -17,23 +14,13 @@ final class ReadFailures {
   /** Throws CANCELLED if the thread is interrupted, which file streams ignore. */
   static void checkCancelled() {
     if (Thread.currentThread().isInterrupted()) {
-      throw toWeirException(new ClosedByInterruptException(), null);
+      throw toWeirException(new ClosedByInterruptException());
     }
   }
 
-  /**
-   * @param charset the character set being decoded; null if the failure occurred before decoding
-   */
-  static WeirException toWeirException(IOException failure, @Nullable Charset charset) {
+  static WeirException toWeirException(IOException failure) {
     if (failure instanceof ClosedByInterruptException) {
       return new WeirException(ErrorCode.CANCELLED, "the load was cancelled", null, failure);
-    }
-    if (charset != null && failure instanceof CharacterCodingException) {
-      return new WeirException(
-          ErrorCode.BAD_INPUT_FILE,
-          "the file is not encoded in " + charset.name(),
-          "Nothing was loaded. Specify the encoding in which the file was saved.",
-          failure);
     }
     String cause = failure instanceof EOFException ? "it is truncated" : failure.getMessage();
     return new WeirException(

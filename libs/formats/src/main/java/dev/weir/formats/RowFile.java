@@ -105,7 +105,7 @@ public final class RowFile {
       rows.blockBytes = blockBytes;
       return rows;
     } catch (IOException failure) {
-      throw ReadFailures.toWeirException(failure, null);
+      throw ReadFailures.toWeirException(failure);
     }
   }
 
@@ -139,7 +139,7 @@ public final class RowFile {
       @Nullable Path copy,
       int blockBytes) {
     try {
-      TextSource source = TextSource.of(file, options.encoding());
+      TextSource source = TextSource.of(file, options);
       SpeculativeCopy speculative = copy == null ? null : new SpeculativeCopy(copy);
       CleanFile clean = partial ? null : CleanFile.ofJson(source, options, blockBytes, speculative);
       JsonObjects objects =
@@ -153,7 +153,7 @@ public final class RowFile {
       rows.speculativeCopy = speculative;
       return rows;
     } catch (IOException failure) {
-      throw ReadFailures.toWeirException(failure, null);
+      throw ReadFailures.toWeirException(failure);
     }
   }
 

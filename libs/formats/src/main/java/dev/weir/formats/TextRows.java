@@ -19,15 +19,14 @@ import java.util.regex.Pattern;
  *
  * @param skip the number of leading lines to skip
  */
-record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool tool)
-    implements RowOrigin {
+record TextRows(TextSource source, CsvSyntax syntax, int skip) implements RowOrigin {
   private static final int SAMPLE_ROWS = 1_000;
 
   /** Matches Excel's {@code sep=} first line, which declares the delimiter. */
   private static final Pattern SEPARATOR_LINE = Pattern.compile("(?is)sep=(.)\r?\n.*");
 
   static TextRows of(Path file, TextOptions options) throws IOException {
-    TextSource source = TextSource.of(file, options.encoding());
+    TextSource source = TextSource.of(file, options);
     String text;
     try {
       text = source.sample();
@@ -43,8 +42,7 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
     return new TextRows(
         source,
         CsvSyntaxDetector.find(text, specified, declared || options.delimiter() != null),
-        declared ? 1 : options.skip(),
-        options.tool());
+        declared ? 1 : options.skip());
   }
 
   @Override
@@ -91,7 +89,7 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
 
   @Override
   public List<FileNote> notes() {
-    return source.notes(tool);
+    return source.notes();
   }
 
   @Override

@@ -14,101 +14,87 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A text file, possibly compressed, and its character set.
  *
  * @param guessed whether the character set was guessed and may be wrong
  */
-record TextSource(Path file, Charset charset, boolean guessed) {
-  private static final int SAMPLE_BYTES = 1 << 20;
+record TextSource(Path file, Charset charset, boolean guessed, FileOption.Tool tool) {
+  private static final int SAMPLE_LENGTH = 1 << 20;
+  private static final int BLOCK_BYTES = 1 << 16;
   private static final int SMALL_SAMPLE_LENGTH = 1 << 14;
   private static final char BYTE_ORDER_MARK = '\ufeff';
   private static final int GZIP = 0x1f8b;
   private static final int ZSTD = 0x28b52ffd;
 
   /**
-   * Detects the character set, scanning the whole file because the first non-ASCII byte may come
-   * late.
+   * Uses the character set of the options, or else detects it.
    *
-   * @param encoding the user-specified character set name; null to detect it
-   * @throws WeirException BAD_INPUT_FILE if the file is binary, BAD_REQUEST
+   * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST
    */
-  static TextSource of(Path file, @Nullable String encoding) throws IOException {
-    byte[] start;
-    try (InputStream in = open(file)) {
-      start = in.readNBytes(SAMPLE_BYTES);
-    }
-    if (encoding != null) {
-      Charset named = CharsetDetector.forName(encoding);
-      if (!CharsetDetector.canHaveLines(named, start)) {
-        throw ReadFailures.toWeirException(new CharacterCodingException(), named);
+  static TextSource of(Path file, TextOptions options) throws IOException {
+    FileOption.Tool tool = options.tool();
+    byte[] start = FilePrefix.bytes(file, BLOCK_BYTES);
+    if (options.encoding() != null) {
+      Charset named = CharsetDetector.forName(options.encoding());
+      // Nearly any bytes are valid UTF-16, so decoding would not reveal this mistake.
+      if (isWide(named) && start.length > 0 && !hasZero(start)) {
+        throw wrongEncoding("the file is not encoded in " + named.name(), tool);
       }
-      return new TextSource(file, named, false);
+      return new TextSource(file, named, false, tool);
     }
-    Optional<Charset> marked = CharsetDetector.detectFromPrefix(start);
-    if (marked.isPresent()) {
-      return new TextSource(file, marked.get(), false);
-    }
-    if (CharsetDetector.isBinary(start)) {
-      throw new WeirException(
-          ErrorCode.BAD_INPUT_FILE,
-          "the file is not a text file: it contains binary data",
-          "Nothing was loaded. Check that the file is not damaged and that its "
-              + "extension matches its format.");
-    }
-    byte[] invalidChunk = isAscii(file) ? new byte[0] : firstNotUtf8(file);
-    return invalidChunk.length == 0
-        ? new TextSource(file, StandardCharsets.UTF_8, false)
-        : new TextSource(file, CharsetDetector.guess(invalidChunk), true);
+    Charset detected =
+        CharsetDetector.detect(readFromFirstNonAscii(file))
+            .filter(charset -> isWide(charset) || !hasZero(start))
+            .orElseThrow(
+                () ->
+                    wrongEncoding(
+                        "the file is not a text file, or its encoding cannot be detected", tool));
+    return new TextSource(file, detected, !CharsetDetector.isUnicode(detected), tool);
   }
 
-  private static boolean isAscii(Path file) throws IOException {
-    byte[] buffer = new byte[1 << 16];
-    try (InputStream in = open(file)) {
-      int length = 0;
-      while (length >= 0 && ByteSearch.isAscii(buffer, length)) {
+  /** Skips the blocks that are ASCII, which reads the same in most character sets. */
+  private static byte[] readFromFirstNonAscii(Path file) throws IOException {
+    byte[] block = new byte[BLOCK_BYTES];
+    try (InputStream in = new BufferedInputStream(open(file), BLOCK_BYTES)) {
+      int length;
+      do {
         ReadFailures.checkCancelled();
-        length = in.read(buffer);
-      }
-      return length < 0;
+        in.mark(BLOCK_BYTES);
+        length = in.readNBytes(block, 0, BLOCK_BYTES);
+      } while (length > 0 && ByteSearch.isAscii(block, length));
+      in.reset();
+      return in.readNBytes(4 * BLOCK_BYTES);
     }
   }
 
-  /** Returns the first chunk of the file that is invalid UTF-8, or an empty array. */
-  private static byte[] firstNotUtf8(Path file) throws IOException {
-    try (InputStream in = open(file)) {
-      byte[] chunk = in.readNBytes(SAMPLE_BYTES);
-      while (chunk.length > 0) {
-        ReadFailures.checkCancelled();
-        int end = CharsetDetector.completeUtf8Length(chunk);
-        if (!CharsetDetector.canDecode(StandardCharsets.UTF_8, chunk, end)) {
-          return chunk;
-        }
-        byte[] more = in.readNBytes(SAMPLE_BYTES);
-        if (more.length == 0) {
-          return end < chunk.length ? chunk : more;
-        }
-        byte[] next = new byte[chunk.length - end + more.length];
-        System.arraycopy(chunk, end, next, 0, chunk.length - end);
-        System.arraycopy(more, 0, next, chunk.length - end, more.length);
-        chunk = next;
-      }
-      return chunk;
-    }
+  /** Returns whether ASCII characters have zero bytes in the character set, as in UTF-16. */
+  private static boolean isWide(Charset charset) {
+    return hasZero("\n".getBytes(charset));
+  }
+
+  static boolean hasZero(byte[] bytes) {
+    return IntStream.range(0, bytes.length).anyMatch(i -> bytes[i] == 0);
+  }
+
+  private static WeirException wrongEncoding(String problem, FileOption.Tool tool) {
+    return new WeirException(
+        ErrorCode.BAD_INPUT_FILE,
+        problem,
+        "Nothing was loaded. Save the file as UTF-8, or specify its encoding with %s, such as windows-1252, shift_jis or utf-16le."
+            .formatted(FileOption.ENCODING.name(tool)));
   }
 
   /** Opens the file, decompressing gzip and Zstandard. */
   static InputStream open(Path file) throws IOException {
-    BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), BLOCK_BYTES);
     in.mark(Integer.BYTES);
     int first = 0;
     for (byte b : in.readNBytes(Integer.BYTES)) {
@@ -118,7 +104,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     if (first == ZSTD) {
       return new ZstdInputStream(in);
     }
-    return first >>> Short.SIZE == GZIP ? new GZIPInputStream(in, 1 << 16) : in;
+    return first >>> Short.SIZE == GZIP ? new GZIPInputStream(in, BLOCK_BYTES) : in;
   }
 
   /**
@@ -151,7 +137,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
           read = reader.read(text, length, text.length - length)) {
         length += read;
         if (length == SMALL_SAMPLE_LENGTH) {
-          text = Arrays.copyOf(text, SAMPLE_BYTES);
+          text = Arrays.copyOf(text, SAMPLE_LENGTH);
         }
       }
     }
@@ -161,7 +147,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
   }
 
   /** Returns a warning if the character set was guessed. */
-  List<FileNote> notes(FileOption.Tool tool) {
+  List<FileNote> notes() {
     if (!guessed) {
       return List.of();
     }
@@ -174,6 +160,8 @@ record TextSource(Path file, Charset charset, boolean guessed) {
 
   /** Converts a read failure to a user-facing error. */
   WeirException toReadError(IOException failure) {
-    return ReadFailures.toWeirException(failure, charset);
+    return failure instanceof CharacterCodingException
+        ? wrongEncoding("the file is not encoded in " + charset.name(), tool)
+        : ReadFailures.toWeirException(failure);
   }
 }

@@ -169,7 +169,7 @@ final class Workbook implements RowOrigin {
 
   static WeirException damaged(IOException failure) {
     return failure instanceof ClosedByInterruptException
-        ? ReadFailures.toWeirException(failure, null)
+        ? ReadFailures.toWeirException(failure)
         : new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "the file is not an .xlsx workbook, or it is damaged",

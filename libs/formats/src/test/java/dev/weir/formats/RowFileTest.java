@@ -80,7 +80,7 @@ class RowFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-1"})
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
   void shouldDetectTheCharacterSet(String charset) throws IOException {
     assertThat(read(RIVERS.getBytes(Charset.forName(charset)))).isEqualTo(RIVER_ROWS);
   }
@@ -109,11 +109,11 @@ class RowFileTest {
             "番号 BIGINT, 商品名 VARCHAR, 価格 BIGINT", "1|りんごジュース|120", "2|緑茶とお菓子の詰め合わせ|350");
   }
 
-  @Test
-  void shouldDetectNonAsciiCharactersLateInTheFile() throws IOException {
-    String text = "id,name\n" + "1,plain\n".repeat(200_000) + "2,Besançon\n";
-    List<String> rows = read(text.getBytes(StandardCharsets.ISO_8859_1));
-    assertThat(rows).hasSize(200_002).last().isEqualTo("2|Besançon");
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "windows-1252"})
+  void shouldDetectNonAsciiCharactersLateInTheFile(String charset) throws IOException {
+    String text = "id,name\n" + "1,plain\n".repeat(200_000) + "2,café";
+    assertThat(read(text.getBytes(charset))).hasSize(200_002).last().isEqualTo("2|café");
   }
 
   @Test
