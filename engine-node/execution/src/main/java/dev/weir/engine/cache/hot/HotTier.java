@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.cache.BuildQueue;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.HotTables;
 import dev.weir.engine.execution.duckdb.HotWrite;
@@ -19,9 +20,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +49,8 @@ public final class HotTier implements HotTables, AutoCloseable {
   /** How long after startup statements wait for the files of the previous process. */
   private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final long CLOSE_TIMEOUT_SECONDS = 30;
-
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("hot-tier").factory());
-  private final HotTierIndex index = new HotTierIndex(this::deleteLater);
+  private final BuildQueue queue = new BuildQueue("hot-tier");
+  private final HotTierIndex index;
   private final CountDownLatch restored = new CountDownLatch(1);
   private final long restoreDeadlineNanos = System.nanoTime() + RESTORE_TIMEOUT.toNanos();
   private final HotTierFiles files;
@@ -74,12 +69,14 @@ public final class HotTier implements HotTables, AutoCloseable {
       FilePlanner planner,
       ObjectStore store,
       HotTierMetrics metrics) {
-    this.files = new HotTierFiles(folder, build, sizes, index, store);
+    this.files = new HotTierFiles(folder, build, sizes, store, this::deleteLater);
+    this.index = files.index();
     this.writer = new HotTierWriter(builder, planner, index, files, metrics);
     this.gate = builder.idleGate();
-    this.scheduler = new HotTierScheduler(index, writer, gate, thread);
+    this.scheduler = new HotTierScheduler(index, writer, gate, queue);
     this.metrics = metrics;
-    this.sweeper = PeriodicTask.every("hot-tier-sweep", SWEEP_INTERVAL, files::sweep).on(thread);
+    this.sweeper =
+        PeriodicTask.every("hot-tier-sweep", SWEEP_INTERVAL, files::sweep).on(queue.thread());
     this.enabled = sizes.hotBytesMax() > 0;
   }
 
@@ -101,16 +98,16 @@ public final class HotTier implements HotTables, AutoCloseable {
       HotTierMetrics metrics) {
     HotTier tier = new HotTier(folder, build, sizes, builder, planner, store, metrics);
     metrics.watch(tier::bytes, tier::tables);
-    tier.thread.execute(() -> tier.files.restore(builder));
-    tier.thread.execute(tier.restored::countDown);
-    tier.thread.execute(tier.files::removePurged);
+    tier.queue.thread().execute(() -> tier.files.restore(builder));
+    tier.queue.thread().execute(tier.restored::countDown);
+    tier.queue.thread().execute(tier.files::removePurged);
     tier.sweeper.start();
     return tier;
   }
 
   /** Returns the total size of the hot tier's files. */
   public long bytes() {
-    return index.bytes();
+    return files.bytes();
   }
 
   /** Returns the number of tables in the hot tier, counting each snapshot separately. */
@@ -215,7 +212,7 @@ public final class HotTier implements HotTables, AutoCloseable {
   /** Deletes a file on the background thread, so that no query waits for the I/O. */
   private void deleteLater(HotTierEntry entry) {
     try {
-      thread.execute(() -> files.delete(entry));
+      queue.thread().execute(() -> files.delete(entry));
     } catch (RejectedExecutionException closed) {
       LOG.debug("leaving a hot tier file to the next process: file=" + entry.database().file());
     }
@@ -227,15 +224,8 @@ public final class HotTier implements HotTables, AutoCloseable {
     enabled = false;
     sweeper.close();
     scheduler.close();
-    thread.shutdownNow();
-    try {
-      if (thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        files.close();
-      } else {
-        LOG.warn("timed out waiting for the hot tier's background writer to stop");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (queue.stop()) {
+      files.close();
     }
   }
 }

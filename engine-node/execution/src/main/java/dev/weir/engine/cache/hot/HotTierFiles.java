@@ -3,10 +3,10 @@ package dev.weir.engine.cache.hot;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileTrees;
+import dev.weir.engine.cache.DerivedStore;
 import dev.weir.engine.execution.duckdb.HotContents;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
-import dev.weir.engine.execution.duckdb.SharedDisk;
 import dev.weir.storage.ObjectStore;
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -45,8 +46,7 @@ final class HotTierFiles {
   private static final Duration CHECKPOINT_DELAY = Duration.ofMinutes(1);
 
   private final Path directory;
-  private final SharedDisk disk;
-  private final long bytesMax;
+  private final DerivedStore derived;
   private final HotTierIndex index;
   private final ObjectStore store;
   private final List<Long> found = new ArrayList<>();
@@ -56,17 +56,20 @@ final class HotTierFiles {
    * Prepares the directory, and deletes the files of other builds, which may decode values
    * differently or use another version of DuckDB.
    *
+   * @param discard see {@link HotTierIndex}
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   HotTierFiles(
-      Path folder, String build, EngineConfig.Caches sizes, HotTierIndex index, ObjectStore store) {
+      Path folder,
+      String build,
+      EngineConfig.Caches sizes,
+      ObjectStore store,
+      Consumer<HotTierEntry> discard) {
     this.directory = folder.toAbsolutePath().resolve(build);
-    this.bytesMax = sizes.hotBytesMax();
-    this.index = index;
     this.store = store;
     try {
       for (Path other : FileTrees.list(Files.createDirectories(directory.getParent()))) {
-        if (!other.equals(directory) || bytesMax <= 0) {
+        if (!other.equals(directory) || sizes.hotBytesMax() <= 0) {
           FileTrees.delete(other);
         }
       }
@@ -83,7 +86,16 @@ final class HotTierFiles {
     }
     found.sort(Comparator.naturalOrder());
     this.lastNumber = found.isEmpty() ? 0 : found.getLast();
-    this.disk = SharedDisk.of(directory, sizes.diskFreeShare());
+    this.derived = new DerivedStore(directory, sizes.hotBytesMax(), sizes.diskFreeShare());
+    this.index = new HotTierIndex(derived, discard);
+  }
+
+  HotTierIndex index() {
+    return index;
+  }
+
+  long bytes() {
+    return derived.bytes();
   }
 
   Path directory() {
@@ -119,8 +131,7 @@ final class HotTierFiles {
    * @param usedBeforeMillis files that were read since this time are not evicted
    */
   boolean makeRoom(long needed, long usedBeforeMillis) {
-    List<HotTierEntry> evicted =
-        index.makeRoom(needed, disk.limit(index.bytes(), bytesMax), usedBeforeMillis);
+    List<HotTierEntry> evicted = index.makeRoom(derived.limit(0) - needed, usedBeforeMillis);
     if (evicted == null) {
       return false;
     }

@@ -1,6 +1,7 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.cache.DerivedStore;
 import dev.weir.engine.execution.duckdb.HotSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * user has released it. Performs no I/O. Thread-safe.
  */
 final class HotTierIndex {
-  /** Limits the number of entries, because DuckDB keeps each entry's file open. */
-  static final int FILES_MAX = 256;
-
   /** How long the readers of a file delay the statements that need it refreshed, in total. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(250);
 
@@ -30,18 +28,14 @@ final class HotTierIndex {
 
   private final List<HotTierEntry> entries = new ArrayList<>();
   private final Consumer<HotTierEntry> discard;
-  private long bytes;
+  private final DerivedStore store;
 
   /**
    * @param discard schedules the deletion of a retired file that has no users; must not block
    */
-  HotTierIndex(Consumer<HotTierEntry> discard) {
+  HotTierIndex(DerivedStore store, Consumer<HotTierEntry> discard) {
+    this.store = store;
     this.discard = discard;
-  }
-
-  /** Returns the total size of the files, including retired files that are not deleted yet. */
-  synchronized long bytes() {
-    return bytes;
   }
 
   synchronized List<HotTierEntry> list() {
@@ -131,7 +125,7 @@ final class HotTierIndex {
       retire(previous);
     }
     entries.add(entry);
-    bytes += entry.bytes;
+    store.addBytes(entry.bytes);
   }
 
   /** Removes an entry, if it is still present; its current readers can finish. */
@@ -143,37 +137,29 @@ final class HotTierIndex {
 
   /** Records the size of an entry's file: 0 once it is deleted. */
   synchronized void resize(HotTierEntry entry, long size) {
-    bytes += size - entry.bytes;
+    store.addBytes(size - entry.bytes);
     entry.bytes = size;
   }
 
   /**
    * Makes room by evicting entries without users, the least recently used first.
    *
-   * @param bytesMax the size limit for all files
+   * @param limit the size that the present files may have
    * @param usedBeforeMillis entries that were used since this time are not evicted
    * @return the evicted entries, which the caller must delete; null, with nothing evicted, if not
    *     enough space can be freed
    */
-  synchronized @Nullable List<HotTierEntry> makeRoom(
-      long needed, long bytesMax, long usedBeforeMillis) {
-    long missing = bytes + needed - bytesMax;
-    int surplus = entries.size() + 1 - FILES_MAX;
-    List<HotTierEntry> evicted = new ArrayList<>();
-    entries.sort(Comparator.comparingLong(entry -> entry.lastUsedMillis));
-    for (HotTierEntry entry : entries) {
-      if ((missing > 0 || surplus > 0)
-          && entry.users == 0
-          && entry.lastUsedMillis < usedBeforeMillis) {
-        missing -= entry.bytes;
-        surplus--;
-        evicted.add(entry);
-      }
+  synchronized @Nullable List<HotTierEntry> makeRoom(long limit, long usedBeforeMillis) {
+    List<HotTierEntry> evictable =
+        entries.stream()
+            .filter(entry -> entry.users == 0 && entry.lastUsedMillis < usedBeforeMillis)
+            .sorted(Comparator.comparingLong(entry -> entry.lastUsedMillis))
+            .toList();
+    List<HotTierEntry> evicted =
+        store.chooseEvictions(evictable, entry -> entry.bytes, limit, entries.size() + 1);
+    if (evicted != null) {
+      entries.removeAll(evicted);
     }
-    if (missing > 0 || surplus > 0) {
-      return null;
-    }
-    entries.removeAll(evicted);
     return evicted;
   }
 }

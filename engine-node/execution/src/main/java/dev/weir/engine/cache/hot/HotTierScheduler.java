@@ -1,6 +1,7 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.cache.BuildQueue;
 import dev.weir.engine.execution.duckdb.HotSnapshot;
 import dev.weir.engine.execution.duckdb.HotWrite;
 import dev.weir.engine.execution.duckdb.IdleGate;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.DataFile;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class HotTierScheduler {
   /** Maximum number of tables whose misses are tracked. */
   private static final int TRACKED_MAX = 1_000;
 
-  /** Maximum number of tables in each queue. */
+  /** Maximum number of tables that wait for idle time. */
   private static final int WAITING_MAX = 64;
 
   /**
@@ -66,29 +66,25 @@ final class HotTierScheduler {
   private final HotTierIndex index;
   private final HotTierWriter writer;
   private final IdleGate gate;
-  private final ScheduledExecutorService thread;
+  private final BuildQueue queue;
 
   /** By table UUID, so that misses accumulate across commits; the least recently used is first. */
   private final LinkedHashMap<String, HotTierCandidate> candidates =
       new LinkedHashMap<>(16, 0.75f, true);
-
-  /** UUIDs of the tables whose paid write is queued or running. */
-  private final Set<String> waiting = new HashSet<>();
 
   private final LinkedHashMap<String, Job> idleJobs = new LinkedHashMap<>();
   private boolean polling;
   private boolean closed;
   private @Nullable HotWrite running;
 
-  /** Confined to {@link #thread}. */
+  /** Confined to the queue's thread. */
   private int quietDoublings;
 
-  HotTierScheduler(
-      HotTierIndex index, HotTierWriter writer, IdleGate gate, ScheduledExecutorService thread) {
+  HotTierScheduler(HotTierIndex index, HotTierWriter writer, IdleGate gate, BuildQueue queue) {
     this.index = index;
     this.writer = writer;
     this.gate = gate;
-    this.thread = thread;
+    this.queue = queue;
   }
 
   /** Records that columns were read from data files, and schedules a write if one is due. */
@@ -116,11 +112,10 @@ final class HotTierScheduler {
         enqueueIdle(new Job(Kind.IDLE, table, frequent));
       }
     }
-    if (!waiting.contains(uuid) && waiting.size() < WAITING_MAX) {
+    if (!queue.contains(uuid)) {
       Job job = findPaidJob(candidate, table, planned, columns, costs);
       if (job != null) {
-        waiting.add(uuid);
-        thread.execute(() -> runPaid(job));
+        queue.submit(uuid, () -> run(job, newWrite()));
       }
     }
   }
@@ -173,16 +168,6 @@ final class HotTierScheduler {
     idleJobs.computeIfPresent(uuid, (key, job) -> columns.containsAll(job.columns()) ? null : job);
   }
 
-  private void runPaid(Job job) {
-    try {
-      boolean unused = run(job, newWrite());
-    } finally {
-      synchronized (this) {
-        waiting.remove(job.uuid());
-      }
-    }
-  }
-
   private void enqueueIdle(Job job) {
     idleJobs.put(job.uuid(), job);
     if (idleJobs.size() > WAITING_MAX) {
@@ -197,7 +182,7 @@ final class HotTierScheduler {
   private synchronized void pollAfter(Duration delay) {
     polling = !closed && !idleJobs.isEmpty();
     if (polling) {
-      var unused = thread.schedule(this::runIdle, delay.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = queue.thread().schedule(this::runIdle, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 

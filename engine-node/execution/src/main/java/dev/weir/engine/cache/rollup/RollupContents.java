@@ -1,7 +1,7 @@
 package dev.weir.engine.cache.rollup;
 
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The stored state of a rollup. Immutable.
@@ -27,16 +27,19 @@ record RollupContents(RollupColumns columns, Partial total, List<Partial> parts)
         || rows() - first > Math.max(UNMERGED_ROWS_MIN, first / 2);
   }
 
+  long bytes() {
+    return files().distinct().mapToLong(RollupFile::bytes).sum();
+  }
+
   void retain() {
-    forEachFile(RollupFile::retain);
+    files().forEach(RollupFile::retain);
   }
 
   void release() {
-    forEachFile(RollupFile::release);
+    files().forEach(RollupFile::release);
   }
 
-  private void forEachFile(Consumer<RollupFile> action) {
-    total.files().forEach(action);
-    parts.forEach(part -> part.files().forEach(action));
+  private Stream<RollupFile> files() {
+    return Stream.concat(Stream.of(total), parts.stream()).flatMap(part -> part.files().stream());
   }
 }

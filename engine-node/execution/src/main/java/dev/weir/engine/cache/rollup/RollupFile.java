@@ -1,5 +1,6 @@
 package dev.weir.engine.cache.rollup;
 
+import dev.weir.engine.cache.DerivedStore;
 import dev.weir.sql.SqlText;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.slf4j.Logger;
@@ -27,21 +27,21 @@ final class RollupFile {
   private final long rows;
   private final long bytes;
   private final long checksum;
-  private final AtomicLong totalBytes;
+  private final DerivedStore store;
   private final AtomicInteger references = new AtomicInteger(1);
 
   /**
    * Adopts a written file. The caller holds the first reference.
    *
-   * @param totalBytes includes the file's size until the file is deleted
+   * @param store counts the file's size until the file is deleted
    */
-  RollupFile(Path path, long rows, AtomicLong totalBytes) throws IOException {
+  RollupFile(Path path, long rows, DerivedStore store) throws IOException {
     this.path = path;
     this.rows = rows;
     this.bytes = Files.size(path);
     this.checksum = checksumOf(path);
-    this.totalBytes = totalBytes;
-    totalBytes.addAndGet(bytes);
+    this.store = store;
+    store.addBytes(bytes);
   }
 
   static long rowsOf(Collection<RollupFile> files) {
@@ -100,7 +100,7 @@ final class RollupFile {
   void release() {
     if (references.decrementAndGet() == 0) {
       delete(path);
-      totalBytes.addAndGet(-bytes);
+      store.addBytes(-bytes);
     }
   }
 

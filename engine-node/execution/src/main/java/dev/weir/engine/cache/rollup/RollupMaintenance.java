@@ -2,6 +2,7 @@ package dev.weir.engine.cache.rollup;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.cache.BuildQueue;
 import dev.weir.engine.execution.duckdb.RollupScans;
 import dev.weir.engine.execution.duckdb.RollupStatement;
 import dev.weir.engine.planner.PlannedTable;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -142,20 +144,19 @@ final class RollupMaintenance {
   private void schedule(
       Rollup rollup, RollupStatement statement, Duration timeout, Consumer<RollupScans> task) {
     AtomicBoolean oversized = new AtomicBoolean();
-    queue.submit(
-        rollup,
-        statement,
-        timeout,
+    BooleanSupplier abandoned =
         () -> {
           if (store.isWritingOversizedFile(rollup)) {
             oversized.set(true);
           }
-          return oversized.get();
-        },
-        scans -> {
+          return oversized.get() || queue.isStopped();
+        };
+    queue.submit(
+        rollup,
+        () -> {
           rollup.updating().lock();
           try {
-            task.accept(scans);
+            new BuildDeadline(timeout, abandoned).run(statement, task);
           } catch (RuntimeException e) {
             discard(rollup, oversized.get() ? new RollupException(Refusal.NO_SPACE) : e);
           } finally {

@@ -1,5 +1,6 @@
 package dev.weir.engine.cache.rollup;
 
+import dev.weir.engine.cache.BuildQueue;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;

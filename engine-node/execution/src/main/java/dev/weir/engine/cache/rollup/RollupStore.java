@@ -2,8 +2,8 @@ package dev.weir.engine.cache.rollup;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.cache.DerivedStore;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
-import dev.weir.engine.execution.duckdb.SharedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * The rollups of a node and their disk space. Evicts the least recently used rollup. Thread-safe.
  */
 final class RollupStore {
-  static final int BUILT_MAX = 256;
-
   /**
    * Limits the rollups that are not built, separately, so that one-off queries evict no built
    * rollup.
@@ -34,10 +31,7 @@ final class RollupStore {
   /** Limits the heap that the lists of covered data files take, and the files in the directory. */
   private static final int COVERED_FILES_MAX = 200_000;
 
-  private final Path directory;
-  private final SharedDisk disk;
-  private final long bytesMax;
-  private final AtomicLong bytes = new AtomicLong();
+  private final DerivedStore files;
   private final Map<Rollup, Path> writing = new ConcurrentHashMap<>();
   private final SequencedMap<RollupKey, Rollup> built = new LinkedHashMap<>(16, 0.75f, true);
   private final SequencedMap<RollupKey, Rollup> candidates = new LinkedHashMap<>(16, 0.75f, true);
@@ -49,17 +43,15 @@ final class RollupStore {
   /** Deletes the files of an earlier process, which may be incomplete. */
   RollupStore(Path directory, long bytesMax, double diskFreeShare) {
     ScratchDirectory.open(directory);
-    this.directory = directory.toAbsolutePath();
-    this.disk = SharedDisk.of(directory, diskFreeShare);
-    this.bytesMax = bytesMax;
+    this.files = new DerivedStore(directory, bytesMax, diskFreeShare);
   }
 
   long bytes() {
-    return bytes.get();
+    return files.bytes();
   }
 
   long bytesMax() {
-    return bytesMax;
+    return files.bytesMax();
   }
 
   synchronized List<Rollup> listBuilt() {
@@ -110,7 +102,7 @@ final class RollupStore {
     if (previous != null && previous != rollup) {
       previous.replace(null);
     }
-    while (built.size() > BUILT_MAX || countCoveredFiles() > COVERED_FILES_MAX) {
+    while (built.size() > DerivedStore.ENTRIES_MAX || countCoveredFiles() > COVERED_FILES_MAX) {
       evict(built.firstEntry().getValue());
     }
   }
@@ -136,12 +128,12 @@ final class RollupStore {
    * @throws RollupException if there is no room
    */
   RollupFile write(Rollup owner, ToLongFunction<Path> writer) {
-    Path path = directory.resolve(UUID.randomUUID() + ".parquet");
+    Path path = files.directory().resolve(UUID.randomUUID() + ".parquet");
     RollupFile file = null;
     writing.put(owner, path);
     try {
-      Files.createDirectories(directory);
-      file = new RollupFile(path, writer.applyAsLong(path), bytes);
+      Files.createDirectories(files.directory());
+      file = new RollupFile(path, writer.applyAsLong(path), files);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
@@ -150,8 +142,7 @@ final class RollupStore {
         RollupFile.delete(path);
       }
     }
-    long limit = disk.limit(bytes(), bytesMax);
-    if (file.bytes() > limit || !shrink(limit, owner)) {
+    if (!shrink(files.limit(0), owner)) {
       file.release();
       throw new RollupException(Refusal.NO_SPACE);
     }
@@ -164,15 +155,17 @@ final class RollupStore {
   boolean isWritingOversizedFile(Rollup owner) {
     Path path = writing.get(owner);
     long written = path == null ? 0 : path.toFile().length();
-    return written > disk.limit(bytes() + written, bytesMax);
+    return written > files.limit(written);
   }
 
   private synchronized boolean shrink(long limit, Rollup spared) {
-    for (Rollup rollup : listBuilt()) {
-      if (bytes() > limit && rollup != spared) {
-        evict(rollup);
-      }
+    List<Rollup> others = built.values().stream().filter(rollup -> rollup != spared).toList();
+    List<Rollup> evicted =
+        files.chooseEvictions(others, rollup -> rollup.peek().bytes(), limit, built.size());
+    if (evicted == null) {
+      return false;
     }
-    return bytes() <= limit;
+    evicted.forEach(this::evict);
+    return true;
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.engine.cache.rollup;
 
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.engine.cache.BuildQueue;
 import dev.weir.engine.execution.duckdb.Cancellation;
 import dev.weir.engine.execution.duckdb.RollupStatement;
 import io.prometheus.client.CollectorRegistry;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
  * Thread-safe.
  */
 public final class Rollups implements AutoCloseable {
-  private final BuildQueue queue = new BuildQueue();
+  private final BuildQueue queue = new BuildQueue("rollups");
   private final RollupStore store;
   private final RollupMetrics metrics;
   private final RollupMaintenance maintenance;
@@ -42,6 +43,6 @@ public final class Rollups implements AutoCloseable {
   /** Cancels the running build. The files stay on disk until the next start. */
   @Override
   public void close() {
-    queue.close();
+    queue.stop();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.engine.analyzer.rollup.RollupShape;
+import dev.weir.engine.cache.DerivedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,9 +59,9 @@ class RollupStoreTest {
       }
     }
 
-    assertThat(store.listBuilt()).hasSize(RollupStore.BUILT_MAX).contains(all.getFirst());
+    assertThat(store.listBuilt()).hasSize(DerivedStore.ENTRIES_MAX).contains(all.getFirst());
     assertThat(all)
         .filteredOn(rollup -> store.find(rollup.key()) != null)
-        .hasSize(RollupStore.BUILT_MAX + RollupStore.CANDIDATES_MAX);
+        .hasSize(DerivedStore.ENTRIES_MAX + RollupStore.CANDIDATES_MAX);
   }
 }
