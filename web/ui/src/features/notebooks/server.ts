@@ -1,11 +1,13 @@
+/// <reference lib="es2026.typedarrays" />
+
 import './polyfills.ts';
 import * as Y from 'yjs';
 import type { NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';
 import { normalize } from './notebook.ts';
 
-/** Binary data as the Java server passes it. */
-type Bytes = ArrayBuffer;
+/** Binary data in Base64, because the Java server exchanges only JSON with this script. */
+type Bytes = string;
 
 declare global {
   /**
@@ -19,7 +21,7 @@ const documents = new Map<string, NotebookDocument>();
 
 function apply({ doc }: NotebookDocument, updates: Bytes[]) {
   doc.transact(() => {
-    for (const update of updates) Y.applyUpdate(doc, new Uint8Array(update));
+    for (const update of updates) Y.applyUpdate(doc, Uint8Array.fromBase64(update));
   });
 }
 
@@ -36,26 +38,33 @@ function get(id: string): NotebookDocument {
 }
 
 /** Runs `change` and returns the resulting Yjs update; null if nothing changed. */
-function write({ doc }: NotebookDocument, change: () => void): Uint8Array | null {
+function write({ doc }: NotebookDocument, change: () => void): Bytes | null {
   const updates: Uint8Array[] = [];
   const collect = (update: Uint8Array) => updates.push(update);
   doc.on('update', collect);
   change();
   doc.off('update', collect);
-  return updates.length > 0 ? Y.mergeUpdates(updates) : null;
+  return updates.length > 0 ? Y.mergeUpdates(updates).toBase64() : null;
 }
+
+const stateOf = ({ doc }: NotebookDocument): Bytes => Y.encodeStateAsUpdate(doc).toBase64();
 
 const functions = {
   /** Creates a document from a spec and returns its state. */
-  begin(spec: string): Uint8Array {
+  begin(spec: string): Bytes {
     const document = documentOf([]);
     document.write(JSON.parse(spec) as NotebookSpec);
-    return Y.encodeStateAsUpdate(document.doc);
+    return stateOf(document);
   },
 
-  /** Throws if the bytes are not a valid Yjs update. */
-  check(update: Bytes) {
-    Y.decodeUpdate(new Uint8Array(update));
+  /** Returns whether the bytes are a valid Yjs update. */
+  isValid(update: Bytes): boolean {
+    try {
+      Y.decodeUpdate(Uint8Array.fromBase64(update));
+      return true;
+    } catch {
+      return false;
+    }
   },
 
   hold(id: string, updates: Bytes[]) {
@@ -76,18 +85,20 @@ const functions = {
    */
   read(id: string) {
     const document = get(id);
-    const settling = document.isSettled() ? null : write(document, () => document.write(document.read()));
-    return { settling, spec: JSON.stringify(normalize(document.read())) };
+    const resolvingEdit = document.isSettled()
+      ? null
+      : write(document, () => document.write(document.read()));
+    return { resolvingEdit, spec: JSON.stringify(normalize(document.read())) };
   },
 
   /** Returns the state of a cached document as one compact update. */
-  state: (id: string): Uint8Array => Y.encodeStateAsUpdate(get(id).doc),
+  state: (id: string) => stateOf(get(id)),
 
   /** Applies a spec that was saved outside the live session. Returns the update and the new state. */
   change(updates: Bytes[], spec: string) {
     const document = documentOf(updates);
     const edit = write(document, () => document.write(normalize(JSON.parse(spec) as NotebookSpec)));
-    return { edit, state: Y.encodeStateAsUpdate(document.doc) };
+    return { edit, state: stateOf(document) };
   },
 };
 

@@ -7,8 +7,8 @@ import { documentOf } from './document.ts';
 import type { RenderRequest } from './pages.ts';
 
 declare global {
-  /** The entry point for the Java server: takes a `RenderRequest` as JSON and returns the pages as JSON. */
-  var weirPages: (request: string) => string;
+  /** The entry point for the Java server: takes a `RenderRequest` as JSON and returns the pages. */
+  var weirPages: (request: string) => ReturnType<typeof documentOf>;
   /** Measures text. The Java server defines it before loading this script. */
   var weirMeasure: Measure;
 }
@@ -22,5 +22,5 @@ measureWith((text, size, bold) => globalThis.weirMeasure(text, size, bold));
 globalThis.weirPages = (json) => {
   const request = JSON.parse(json) as RenderRequest;
   setLocale(request.locale ?? LOCALE_DEFAULT);
-  return JSON.stringify(documentOf(request));
+  return documentOf(request);
 };

@@ -176,15 +176,6 @@ public final class CollaborationService implements AutoCloseable {
     return checks;
   }
 
-  /**
-   * Starts loading the notebook scripts in the background, so that they are ready for the first
-   * edit.
-   */
-  void prepare() {
-    checks.prepare();
-    script.prepare();
-  }
-
   Topics.Subscription subscribe(String tenant, String slug, Consumer<String> listener) {
     return events.subscribe(tenant, slug, listener);
   }

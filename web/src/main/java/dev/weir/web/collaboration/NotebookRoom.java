@@ -70,9 +70,6 @@ final class NotebookRoom {
       return false;
     }
     boolean editable = service.documents().isEditable(participant.caller(), slug);
-    if (editable) {
-      service.prepare();
-    }
     Optional<NotebookDocument> found =
         service.documents().open(participant.caller(), slug, editable);
     String id = found.map(NotebookDocument::id).orElse("");

@@ -1,9 +1,6 @@
 package dev.weir.report.image;
 
-import com.dokar.quickjs.QuickJsException;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.github.weisj.jsvg.SVGDocument;
 import com.github.weisj.jsvg.parser.DocumentLimits;
 import com.github.weisj.jsvg.parser.LoaderContext;
@@ -12,9 +9,7 @@ import com.github.weisj.jsvg.renderer.NullPlatformSupport;
 import com.github.weisj.jsvg.renderer.output.Output;
 import com.github.weisj.jsvg.view.ViewBox;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.UncheckedIo;
-import dev.weir.contracts.json.JsonMappers;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -25,10 +20,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -42,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * on every machine. Thread-safe; the chart script runs one input at a time.
  */
 public final class ChartRenderer {
-  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int PIXEL_RATIO = 2;
 
   /**
@@ -70,12 +63,16 @@ public final class ChartRenderer {
           DocumentLimits.DEFAULT_MAX_USE_NESTING_DEPTH,
           Integer.MAX_VALUE);
 
-  private final ExecutorService scriptExecutor =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pictures").factory());
+  private final EmbeddedScript script =
+      new EmbeddedScript(
+          ChartRenderer.class,
+          "pictures.js",
+          Map.of(
+              "weirMeasure", this::measure,
+              "weirNumberSymbols", ChartRenderer::numberSymbols,
+              "weirTime", ChartRenderer::formatTime));
 
   private @Nullable Fonts fonts;
-
-  private @Nullable ChartScript script;
 
   /**
    * Renders charts to SVG pages.
@@ -83,32 +80,30 @@ public final class ChartRenderer {
    * @param input the chart script's JSON input, as declared in the web UI's {@code pages.ts}
    */
   public List<Page> renderPages(String input) {
-    try {
-      String pages = scriptExecutor.submit(() -> script().pages(input)).get();
-      return JSON.readValue(pages, new TypeReference<List<Page>>() {}).stream()
-          .map(
-              page ->
-                  new Page(
-                      page.width(),
-                      page.height(),
-                      PrintableCharacters.printable(page.svg()),
-                      page.notices(),
-                      page.figures()))
-          .toList();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the chart rendering script failed", e.getCause());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the chart rendering script returned invalid pages", e);
-    } catch (InterruptedException e) {
-      throw WeirException.interrupted("Chart rendering was interrupted.", e);
-    }
+    return Stream.of(script.call(Page[].class, "weirPages", input))
+        .map(
+            page ->
+                new Page(
+                    page.width(),
+                    page.height(),
+                    PrintableCharacters.printable(page.svg()),
+                    page.notices(),
+                    page.figures()))
+        .toList();
   }
 
-  private ChartScript script() throws QuickJsException {
-    if (script == null) {
-      script = ChartScript.load(fonts());
-    }
-    return script;
+  private double measure(JsonNode arguments) {
+    String text = PrintableCharacters.printable(arguments.get(0).asText());
+    return fonts().width(text, arguments.get(1).asDouble(), arguments.get(2).asBoolean());
+  }
+
+  private static LocaleData.NumberSymbols numberSymbols(JsonNode arguments) {
+    return LocaleData.numberSymbols(arguments.get(0).asText(), arguments.get(1).asText());
+  }
+
+  private static String formatTime(JsonNode arguments) {
+    return LocaleData.formatTime(
+        arguments.get(0).asText(), arguments.get(1).asText(), arguments.get(2).asLong());
   }
 
   private synchronized Fonts fonts() {

@@ -1,4 +1,4 @@
-/** Renders charts to SVG, PNG and PDF using the web UI's chart code. */
+/** Runs the web UI's code on the server, and renders charts with it to SVG, PNG and PDF. */
 @NullMarked
 package dev.weir.report.image;
 
