@@ -64,6 +64,7 @@
     <fabric8.version>7.9.0</fabric8.version>
     <josdk.version>5.5.0</josdk.version>
     <minio.version>9.0.4</minio.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <okhttp.version>5.5.1</okhttp.version>
     <s3proxy.version>4.4.0</s3proxy.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -135,10 +136,13 @@
       <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
       <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.0</version></dependency>
+      <dependency><groupId>com.azure</groupId><artifactId>azure-core</artifactId><version>1.62.0</version></dependency>
+      <dependency><groupId>com.azure</groupId><artifactId>azure-json</artifactId><version>1.5.1</version></dependency>
 
       <!-- The first import of an artifact takes precedence, so these versions replace those of Quarkus. -->
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-bom</artifactId><version>${fabric8.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protoc.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
@@ -238,6 +242,36 @@
         </exclusions>
       </dependency>
       <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId><version>${okhttp.version}</version></dependency>
+      <!-- The cloud SDKs send their requests through the JDK and OkHttp. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId><version>12.37.3</version>
+        <exclusions>
+          <exclusion><groupId>com.azure</groupId><artifactId>azure-core-http-netty</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.azure</groupId><artifactId>azure-identity</artifactId><version>1.19.1</version>
+        <exclusions>
+          <exclusion><groupId>com.azure</groupId><artifactId>azure-core-http-netty</artifactId></exclusion>
+          <!-- Needed only for the keychains of desktops. -->
+          <exclusion><groupId>com.microsoft.azure</groupId><artifactId>msal4j-persistence-extension</artifactId></exclusion>
+          <exclusion><groupId>net.java.dev.jna</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.azure</groupId><artifactId>azure-core-http-okhttp</artifactId><version>1.13.8</version>
+        <exclusions>
+          <exclusion><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp</artifactId></exclusion>
+          <exclusion><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>${s3proxy.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><version>${fabric8.version}</version></dependency>
       <dependency>

@@ -44,6 +44,9 @@
   </subpackage>
 
   <subpackage name="contracts">
+    <subpackage name="http">
+      <allow pkg="okhttp3"/>
+    </subpackage>
     <subpackage name="tracing">
       <allow pkg="io.opentelemetry.(api|context)" regex="true"/>
     </subpackage>
@@ -84,11 +87,13 @@
       <allow pkg="org.apache.(avro|iceberg)" regex="true"/>
     </subpackage>
     <subpackage name="azure">
+      <allow pkg="com.(azure|microsoft.aad.msal4j)" regex="true"/>
       <allow pkg="javax.xml.stream"/>
       <allow pkg="okhttp3"/>
     </subpackage>
     <subpackage name="s3">
       <allow pkg="io.minio"/>
+      <allow pkg="software.amazon.awssdk"/>
       <allow pkg="okhttp3"/>
     </subpackage>
   </subpackage>
@@ -148,6 +153,7 @@
     </subpackage>
     <subpackage name="oidc">
       <allow pkg="com.nimbusds"/>
+      <allow pkg="okhttp3"/>
     </subpackage>
     <subpackage name="raft">
       <allow pkg="org.apache.ratis"/>
@@ -254,6 +260,9 @@
     <subpackage name="federation">
       <allow pkg="dev.weir.engine.(analyzer|federation)" regex="true"/>
       <allow pkg="(org.postgresql|org.mariadb.jdbc|io.trino.jdbc)" regex="true"/>
+      <subpackage name="iceberg">
+        <allow pkg="okhttp3"/>
+      </subpackage>
       <subpackage name="parquet">
         <allow pkg="(org.apache.parquet.format|com.google.common.hash)" regex="true"/>
       </subpackage>

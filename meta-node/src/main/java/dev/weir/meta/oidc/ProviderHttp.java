@@ -1,42 +1,37 @@
 package dev.weir.meta.oidc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.config.TrustedCertificates;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.http.BoundedHttpClient;
+import dev.weir.contracts.http.BufferedResponse;
 import dev.weir.contracts.meta.v1.OidcSettings;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to the identity provider, with limits on time and size, and without following
- * redirects. While the provider fails, only one request at a time waits for it and the others fail
- * at once, so that it cannot occupy the server's threads. Thread-safe.
+ * Sends requests to the identity provider. While the provider fails, only one request at a time
+ * waits for it and the others fail at once, so that it cannot occupy the server's threads.
+ * Thread-safe.
  */
 final class ProviderHttp {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderHttp.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration OPTIONAL_TIMEOUT = Duration.ofSeconds(2);
-  private static final long RESPONSE_BYTES_MAX = 1 << 20;
+  private static final int RESPONSE_BYTES_MAX = 1 << 20;
   private static final int SERVER_ERROR = 500;
 
   private final OidcSettings settings;
@@ -100,73 +95,47 @@ final class ProviderHttp {
 
   private HTTPResponse exchange(
       HTTPRequest request, Duration timeout, Function<String, WeirException> failed) {
-    HttpClient client =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls()).build();
+    BufferedResponse received;
     try {
-      HttpResponse<String> received =
-          client
-              .sendAsync(
-                  convert(request),
-                  BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
-              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      if (received.statusCode() >= SERVER_ERROR) {
-        throw failed.apply("it returned HTTP status " + received.statusCode());
-      }
-      HTTPResponse response = new HTTPResponse(received.statusCode());
-      received
-          .headers()
-          .map()
-          .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
-      response.setBody(received.body());
-      return response;
-    } catch (TimeoutException e) {
-      throw failed.apply("it did not respond within " + timeout.toSeconds() + " s");
-    } catch (ExecutionException e) {
-      throw failed.apply(describe(e.getCause()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw unavailable("the request was interrupted");
-    } finally {
-      client.shutdownNow();
+      received = client(timeout).send(convert(request));
+    } catch (IOException e) {
+      throw Thread.currentThread().isInterrupted()
+          ? unavailable("the request was interrupted")
+          : failed.apply(BoundedHttpClient.describe(e));
     }
+    if (received.status() >= SERVER_ERROR) {
+      throw failed.apply("it returned HTTP status " + received.status());
+    }
+    HTTPResponse response = new HTTPResponse(received.status());
+    received
+        .headers()
+        .toMultimap()
+        .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
+    response.setBody(received.text());
+    return response;
   }
 
-  private static HttpRequest convert(HTTPRequest request) {
-    String body = request.getBody();
-    HttpRequest.Builder converted =
-        HttpRequest.newBuilder(request.getURI())
-            .method(
-                request.getMethod().name(),
-                body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-            .header("Accept", "application/json");
+  private static Request convert(HTTPRequest request) {
+    Request.Builder converted =
+        new Request.Builder().url(request.getURL()).header("Accept", "application/json");
+    if (request.getMethod() == HTTPRequest.Method.POST) {
+      converted.post(RequestBody.create(request.getBody().getBytes(UTF_8)));
+    }
     request
         .getHeaderMap()
-        .forEach((name, values) -> values.forEach(value -> converted.header(name, value)));
+        .forEach((name, values) -> values.forEach(value -> converted.addHeader(name, value)));
     return converted.build();
   }
 
-  private SSLContext tls() {
-    try {
-      if (!settings.hasCa()) {
-        return SSLContext.getDefault();
-      }
-      OidcSettings.SecretKey ca = settings.getCa();
-      Path file =
-          secrets.path(ca.getName(), ca.getKey()).orElseThrow(() -> missing("caSecretRef", ca));
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, TrustedCertificates.read(file).getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("TLS is not available in this JVM", e);
+  private BoundedHttpClient client(Duration timeout) {
+    BoundedHttpClient client = new BoundedHttpClient(timeout, RESPONSE_BYTES_MAX);
+    if (!settings.hasCa()) {
+      return client;
     }
-  }
-
-  private static String describe(Throwable cause) {
-    return switch (cause) {
-      case ConnectException e -> "its host is unknown or refuses connections";
-      case SSLException e -> "the TLS handshake failed (" + e.getMessage() + ")";
-      default -> cause.toString();
-    };
+    OidcSettings.SecretKey ca = settings.getCa();
+    Path file =
+        secrets.path(ca.getName(), ca.getKey()).orElseThrow(() -> missing("caSecretRef", ca));
+    return client.trusting(TrustedCertificates.read(file));
   }
 
   private WeirException failed(String cause) {

@@ -1,13 +1,11 @@
 package dev.weir.worker.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.http.BoundedHttpClient;
+import dev.weir.contracts.http.BufferedResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,9 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import okhttp3.FormBody;
 import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
 import okhttp3.Request;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,22 +26,20 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class MailTokens {
-  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Tokens are refreshed this long before they expire, so that they are still valid at login. */
   private static final Duration EXPIRY_MARGIN = Duration.ofMinutes(2);
 
   private static final long LIFETIME_SECONDS_MAX = Duration.ofDays(1).toSeconds();
-  private static final long RESPONSE_BYTES_MAX = 1 << 20;
+  private static final int RESPONSE_BYTES_MAX = 1 << 20;
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
   private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,40}");
   private static final String REFRESH_TOKEN = "refresh_token";
 
   private final SecretFolder secrets;
   private final InstantSource clock;
-  private final OkHttpClient client =
-      new OkHttpClient.Builder().followRedirects(false).callTimeout(TIMEOUT).build();
+  private final BoundedHttpClient client = new BoundedHttpClient(TIMEOUT, RESPONSE_BYTES_MAX);
 
   /**
    * The OAuth2 token request that the mail secret currently defines. When it changes, the cached
@@ -135,8 +129,9 @@ final class MailTokens {
     fields.forEach(form::add);
     String endpoint = "The token endpoint at " + current.url().host();
     Request request = new Request.Builder().url(current.url()).post(form.build()).build();
-    try (Response response = client.newCall(request).execute()) {
-      JsonNode body = parse(response.peekBody(RESPONSE_BYTES_MAX).string());
+    try {
+      BufferedResponse response = client.send(request);
+      JsonNode body = response.json();
       if (response.isSuccessful() && body.path("access_token").isTextual()) {
         return body;
       }
@@ -145,14 +140,14 @@ final class MailTokens {
       String message =
           endpoint
               + " issued no access token: status "
-              + response.code()
+              + response.status()
               + (ERROR_CODE.matcher(error).matches() ? ", " + error + "." : ".");
-      throw HttpRetries.isTemporary(response)
+      throw response.isTransient()
           ? new WeirException(
               ErrorCode.UNAVAILABLE,
               message,
               "Delivery is retried automatically.",
-              HttpRetries.findRetryAfter(response))
+              response.retryAfter().map(DeliveryRetries.RetryAfter::new).orElse(null))
           : new WeirException(
               ErrorCode.INVALID_CONFIGURATION,
               message,
@@ -161,17 +156,9 @@ final class MailTokens {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          endpoint + " is not responding: " + e.getClass().getSimpleName() + ".",
+          endpoint + " is not responding: " + BoundedHttpClient.describe(e) + ".",
           "Delivery is retried automatically.",
           e);
-    }
-  }
-
-  private static JsonNode parse(String body) {
-    try {
-      return JSON.readTree(body);
-    } catch (JsonProcessingException e) {
-      return MissingNode.getInstance();
     }
   }
 }

@@ -85,11 +85,6 @@ final class WebhookAddressPolicy {
     return CidrAddress.create(network.address(), network.bits());
   }
 
-  /** Returns whether {@code host} is an IP literal, which needs no DNS lookup. */
-  static boolean isIpLiteral(String host) {
-    return IpNetwork.LITERAL.matcher(host).matches();
-  }
-
   /**
    * Checks all resolved addresses of a host and returns them.
    *

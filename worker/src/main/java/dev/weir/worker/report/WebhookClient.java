@@ -3,18 +3,15 @@ package dev.weir.worker.report;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.http.BoundedHttpClient;
+import dev.weir.contracts.http.BufferedResponse;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Proxy;
 import java.time.Duration;
-import java.util.List;
 import okhttp3.Dns;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
-import okhttp3.Response;
 
 /**
  * Posts JSON to webhooks. It connects only to addresses that {@link WebhookAddressPolicy} allows,
@@ -24,8 +21,7 @@ final class WebhookClient {
   private static final MediaType JSON = MediaType.get("application/json; charset=utf-8");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final WebhookAddressPolicy addresses;
-  private final OkHttpClient client;
+  private final BoundedHttpClient client;
 
   WebhookClient(WebhookAddressPolicy addresses) {
     this(addresses, TIMEOUT);
@@ -37,16 +33,11 @@ final class WebhookClient {
    * @param timeout timeout for a whole call, from DNS lookup to the end of the response
    */
   WebhookClient(WebhookAddressPolicy addresses, Duration timeout) {
-    this.addresses = addresses;
     this.client =
-        new OkHttpClient.Builder()
-            .dns(host -> addresses.check(host, Dns.SYSTEM.lookup(host)))
-            .proxy(Proxy.NO_PROXY)
-            .followRedirects(false)
-            .followSslRedirects(false)
-            .retryOnConnectionFailure(false)
-            .callTimeout(timeout)
-            .build();
+        new BoundedHttpClient(timeout, BoundedHttpClient.NO_BODY)
+            .resolvingWith(host -> addresses.check(host, Dns.SYSTEM.lookup(host)))
+            .withoutProxy()
+            .withoutRetries();
   }
 
   /**
@@ -72,15 +63,9 @@ final class WebhookClient {
             .post(RequestBody.create(message.toString(), JSON))
             .build();
     try {
-      if (WebhookAddressPolicy.isIpLiteral(host)) {
-        // The address policy is normally checked during DNS resolution. An IP literal is not
-        // resolved, so check it here.
-        List<InetAddress> unused = addresses.check(host, List.of(InetAddress.getByName(host)));
-      }
-      try (Response response = client.newCall(request).execute()) {
-        if (!response.isSuccessful()) {
-          throw statusFailure(host, response);
-        }
+      BufferedResponse response = client.send(request);
+      if (!response.isSuccessful()) {
+        throw statusFailure(host, response);
       }
     } catch (WebhookAddressPolicy.BlockedAddressException e) {
       throw new WeirException(
@@ -91,18 +76,18 @@ final class WebhookClient {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The webhook at " + host + " is not responding: " + e.getClass().getSimpleName() + ".",
+          "The webhook at " + host + " is not responding: " + BoundedHttpClient.describe(e) + ".",
           "Delivery is retried automatically.",
           e);
     }
   }
 
-  private static WeirException statusFailure(String host, Response response) {
-    boolean temporary = HttpRetries.isTemporary(response);
+  private static WeirException statusFailure(String host, BufferedResponse response) {
+    boolean temporary = response.isTransient();
     return new WeirException(
         temporary ? ErrorCode.UNAVAILABLE : ErrorCode.BAD_REQUEST,
-        "The webhook at " + host + " responded with status " + response.code() + ".",
+        "The webhook at " + host + " responded with status " + response.status() + ".",
         temporary ? "Delivery is retried automatically." : "Check the webhook's URL and type.",
-        temporary ? HttpRetries.findRetryAfter(response) : null);
+        temporary ? response.retryAfter().map(DeliveryRetries.RetryAfter::new).orElse(null) : null);
   }
 }

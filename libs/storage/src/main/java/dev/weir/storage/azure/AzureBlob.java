@@ -2,6 +2,22 @@ package dev.weir.storage.azure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.azure.core.exception.HttpResponseException;
+import com.azure.core.http.HttpHeaderName;
+import com.azure.core.http.HttpHeaders;
+import com.azure.core.http.HttpMethod;
+import com.azure.core.http.HttpRequest;
+import com.azure.core.http.HttpResponse;
+import com.azure.core.util.BinaryData;
+import com.azure.core.util.Context;
+import com.azure.core.util.DateTimeRfc1123;
+import com.azure.storage.blob.BlobContainerClient;
+import com.azure.storage.blob.models.BlobRequestConditions;
+import com.azure.storage.blob.models.BlockBlobItem;
+import com.azure.storage.blob.options.BlockBlobCommitBlockListOptions;
+import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
+import com.azure.storage.blob.options.BlockBlobStageBlockOptions;
+import com.azure.storage.blob.specialized.BlockBlobClient;
 import dev.weir.storage.ObjectChangedException;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectKeys;
@@ -13,19 +29,17 @@ import dev.weir.storage.remote.ResumingInputStream;
 import dev.weir.storage.remote.ResumingInputStream.Download;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,44 +48,56 @@ import org.jspecify.annotations.Nullable;
  * a week. Thread-safe.
  */
 final class AzureBlob {
-  private static final String PUT_ID = "x-ms-meta-weirputid";
+  /** The metadata with which a directory of a hierarchical namespace appears as a blob. */
+  static final String IS_DIRECTORY = "hdi_isfolder";
+
+  private static final String PUT_ID = "weirputid";
 
   private final AzureCalls calls;
   private final String key;
-  private final HttpUrl url;
+  private final String name;
 
   AzureBlob(AzureCalls calls, String key, String name) {
     this.calls = calls;
     this.key = key;
-    this.url = calls.blobUrl(name).build();
+    this.name = name;
   }
 
   Optional<ObjectInfo> head() throws IOException {
-    return properties().map(this::infoOf);
+    return properties(null)
+        .filter(headers -> !Boolean.parseBoolean(metadata(headers, IS_DIRECTORY)))
+        .map(this::infoOf);
   }
 
-  private Optional<Headers> properties() throws IOException {
+  /** Returns whether the account has a hierarchical namespace; empty if the blob is missing. */
+  Optional<Boolean> isInHierarchicalNamespace() throws IOException {
+    return properties(null)
+        .map(headers -> headers.get(HttpHeaderName.fromString("x-ms-resource-type")) != null);
+  }
+
+  private Optional<HttpHeaders> properties(@Nullable String etag) throws IOException {
+    BlobRequestConditions version = new BlobRequestConditions().setIfMatch(quoted(etag));
     return calls.call(
         key,
-        new Request.Builder().url(url).head(),
-        response -> isDirectory(response) ? Optional.empty() : Optional.of(response.headers()),
+        container ->
+            Optional.of(
+                in(container).getPropertiesWithResponse(version, null, Context.NONE).getHeaders()),
         error -> tolerate(error.isMissing(), Optional.empty(), error));
-  }
-
-  private static boolean isDirectory(Response response) {
-    return Boolean.parseBoolean(response.header("x-ms-meta-hdi_isfolder"));
   }
 
   byte[] readRange(long offset, int length, @Nullable String etag) throws IOException {
     ObjectKeys.requireRange(offset, length);
-    Request.Builder request =
-        length == 0
-            ? read(etag).head()
-            : read(etag).header("x-ms-range", "bytes=" + offset + "-" + (offset + length - 1));
+    if (length == 0) {
+      return properties(etag).map(_ -> new byte[0]).orElseThrow(() -> new NoSuchFileException(key));
+    }
     return calls.call(
         key,
-        request,
-        response -> response.body().byteStream().readNBytes(length),
+        container -> {
+          try (InputStream body =
+              get(container, offset + "-" + (offset + length - 1), etag).body()) {
+            return body.readNBytes(length);
+          }
+        },
         error -> tolerate(error.isPastEnd(), new byte[0], error));
   }
 
@@ -81,24 +107,39 @@ final class AzureBlob {
   }
 
   private Download download(long offset, @Nullable String etag) throws IOException {
-    return calls.stream(
+    return calls.call(
         key,
-        offset == 0 ? read(etag) : read(etag).header("x-ms-range", "bytes=" + offset + "-"),
-        response -> new Download(response.body().byteStream(), etagOf(response.headers())),
+        container -> get(container, offset == 0 ? null : offset + "-", etag),
         error -> tolerate(error.isPastEnd(), Download.empty(), error));
   }
 
-  private Request.Builder read(@Nullable String etag) {
-    Request.Builder request = new Request.Builder().url(url);
-    return etag == null ? request : request.header("If-Match", '"' + etag + '"');
+  /** Streams one response. The SDK's own stream sends a request for each block, and buffers it. */
+  private Download get(
+      BlobContainerClient container, @Nullable String range, @Nullable String etag) {
+    HttpRequest request =
+        new HttpRequest(HttpMethod.GET, in(container).getBlobUrl())
+            .setHeader(HttpHeaderName.CONTENT_LENGTH, "0") // The SDK's signer requires it.
+            .setHeader(HttpHeaderName.IF_MATCH, quoted(etag))
+            .setHeader(
+                HttpHeaderName.fromString("x-ms-range"), range == null ? null : "bytes=" + range);
+    HttpResponse response = container.getHttpPipeline().sendSync(request, Context.NONE);
+    if (response.getStatusCode() >= 300) {
+      response.close();
+      throw new HttpResponseException(response);
+    }
+    return new Download(
+        response.getBodyAsBinaryData().toStream(),
+        plainEtag(response.getHeaderValue(HttpHeaderName.ETAG)));
   }
 
   /** Deletes the blob, and returns whether it existed. */
   boolean delete() throws IOException {
     return calls.call(
         key,
-        new Request.Builder().url(url).delete(),
-        _ -> true,
+        container -> {
+          in(container).delete();
+          return true;
+        },
         error -> tolerate(error.isMissing(), false, error));
   }
 
@@ -117,8 +158,13 @@ final class AzureBlob {
 
     @Override
     public ObjectInfo put(byte[] content, int length) throws IOException {
+      BlockBlobSimpleUploadOptions upload =
+          new BlockBlobSimpleUploadOptions(body(content, length))
+              .setContentMd5(ContentMd5.digest(content, length))
+              .setMetadata(Map.of(PUT_ID, putId))
+              .setRequestConditions(conditions());
       return publish(
-          write(url.newBuilder(), content, length).header("x-ms-blob-type", "BlockBlob"), length);
+          blob -> blob.uploadWithResponse(upload, null, Context.NONE).getValue(), length);
     }
 
     @Override
@@ -127,40 +173,39 @@ final class AzureBlob {
       String id =
           Base64.getEncoder()
               .encodeToString(String.format(Locale.ROOT, "%s-%05d", putId, number).getBytes(UTF_8));
-      HttpUrl.Builder block =
-          url.newBuilder().addQueryParameter("comp", "block").addQueryParameter("blockid", id);
-      return calls.call(
-          key,
-          write(block, content, length),
-          _ -> id,
-          error -> {
-            throw error.toException(key);
-          });
+      BlockBlobStageBlockOptions block =
+          new BlockBlobStageBlockOptions(id, body(content, length))
+              .setContentMd5(ContentMd5.digest(content, length));
+      calls.call(key, container -> in(container).stageBlockWithResponse(block, null, Context.NONE));
+      return id;
     }
 
     @Override
     public ObjectInfo complete(List<String> blocks, long size) throws IOException {
-      byte[] list =
-          blocks.stream()
-              .map(id -> "<Latest>" + id + "</Latest>")
-              .collect(
-                  Collectors.joining(
-                      "", "<?xml version=\"1.0\" encoding=\"utf-8\"?><BlockList>", "</BlockList>"))
-              .getBytes(UTF_8);
+      BlockBlobCommitBlockListOptions commit =
+          new BlockBlobCommitBlockListOptions(blocks)
+              .setMetadata(Map.of(PUT_ID, putId))
+              .setRequestConditions(conditions());
       return publish(
-          write(url.newBuilder().addQueryParameter("comp", "blocklist"), list, list.length), size);
+          blob -> blob.commitBlockListWithResponse(commit, null, Context.NONE).getValue(), size);
     }
 
-    private ObjectInfo publish(Request.Builder request, long size) throws IOException {
-      switch (condition.kind()) {
-        case IF_ABSENT -> request.header("If-None-Match", "*");
-        case IF_MATCH -> request.header("If-Match", '"' + condition.etag() + '"');
-        case NONE -> {}
-      }
+    private BlobRequestConditions conditions() {
+      return switch (condition.kind()) {
+        case IF_ABSENT -> new BlobRequestConditions().setIfNoneMatch("*");
+        case IF_MATCH -> new BlobRequestConditions().setIfMatch(quoted(condition.etag()));
+        case NONE -> new BlobRequestConditions();
+      };
+    }
+
+    private ObjectInfo publish(Function<BlockBlobClient, BlockBlobItem> write, long size)
+        throws IOException {
       return calls.call(
           key,
-          request.header(PUT_ID, putId),
-          response -> infoOf(response.headers(), size),
+          container -> {
+            BlockBlobItem written = write.apply(in(container));
+            return infoOf(size, written.getETag(), written.getLastModified());
+          },
           this::recover);
     }
 
@@ -172,32 +217,42 @@ final class AzureBlob {
       if (!overtaken || condition.kind() == PutCondition.Kind.NONE) {
         throw error.toException(key);
       }
-      return properties()
-          .filter(headers -> putId.equals(headers.get(PUT_ID)))
+      return properties(null)
+          .filter(headers -> putId.equals(metadata(headers, PUT_ID)))
           .map(AzureBlob.this::infoOf)
           .orElseThrow(() -> new PreconditionFailedException(key, condition));
     }
   }
 
-  private static Request.Builder write(HttpUrl.Builder target, byte[] content, int length) {
-    return new Request.Builder()
-        .url(target.build())
-        .header("Content-MD5", ContentMd5.of(content, length))
-        .put(RequestBody.create(content, null, 0, length));
+  private BlockBlobClient in(BlobContainerClient container) {
+    return container.getBlobClient(name).getBlockBlobClient();
   }
 
-  private ObjectInfo infoOf(Headers headers) {
-    return infoOf(headers, Long.parseLong(Objects.requireNonNull(headers.get("Content-Length"))));
+  private static BinaryData body(byte[] content, int length) {
+    return BinaryData.fromByteBuffer(ByteBuffer.wrap(content, 0, length));
   }
 
-  private ObjectInfo infoOf(Headers headers, long size) {
-    Instant modified =
-        Objects.requireNonNullElseGet(headers.getInstant("Last-Modified"), Instant::now);
-    return new ObjectInfo(key, size, etagOf(headers), modified.toEpochMilli());
+  private static @Nullable String metadata(HttpHeaders headers, String name) {
+    return headers.getValue(HttpHeaderName.fromString("x-ms-meta-" + name));
   }
 
-  private static String etagOf(Headers headers) {
-    return Objects.requireNonNullElse(headers.get("ETag"), "").replace("\"", "");
+  private ObjectInfo infoOf(HttpHeaders headers) {
+    return infoOf(
+        Long.parseLong(headers.getValue(HttpHeaderName.CONTENT_LENGTH)),
+        headers.getValue(HttpHeaderName.ETAG),
+        new DateTimeRfc1123(headers.getValue(HttpHeaderName.LAST_MODIFIED)).getDateTime());
+  }
+
+  private ObjectInfo infoOf(long size, String etag, OffsetDateTime modified) {
+    return new ObjectInfo(key, size, plainEtag(etag), modified.toInstant().toEpochMilli());
+  }
+
+  static String plainEtag(@Nullable String etag) {
+    return Objects.requireNonNullElse(etag, "").replace("\"", "");
+  }
+
+  private static @Nullable String quoted(@Nullable String etag) {
+    return etag == null ? null : '"' + etag + '"';
   }
 
   /** Returns the result if the error is expected, and otherwise throws the error. */

@@ -1,7 +1,7 @@
 package dev.weir.storage.azure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.azure.core.exception.HttpResponseException;
+import com.azure.storage.blob.BlobContainerClient;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
@@ -16,46 +16,15 @@ import dev.weir.storage.StoreUnreachableException;
 import dev.weir.storage.remote.Backoff;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URLEncoder;
 import java.security.cert.CertificateException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import okhttp3.ConnectionPool;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.Response;
+import javax.xml.stream.XMLStreamException;
 
 /** Sends the requests for a container, with the timeouts and retry limits of S3. Thread-safe. */
 final class AzureCalls implements AutoCloseable {
-  /** Listings take {@code startFrom} since 2023-05-03. */
-  static final String API_VERSION = "2023-11-03";
-
-  private static final int IDLE_CONNECTIONS_MAX = 64;
-  private static final int IDLE_SECONDS_MAX = 20;
-
-  /** The service rejects the one-digit days of {@link DateTimeFormatter#RFC_1123_DATE_TIME}. */
-  private static final DateTimeFormatter HTTP_DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
-          .withZone(ZoneOffset.UTC);
-
-  private final String account;
-  private final HttpUrl container;
+  private final ContainerClients clients;
   private final CredentialSource credentials;
-  private final OkHttpClient http =
-      new OkHttpClient.Builder()
-          .connectionPool(
-              new ConnectionPool(IDLE_CONNECTIONS_MAX, IDLE_SECONDS_MAX, TimeUnit.SECONDS))
-          .connectTimeout(Duration.ofMillis(StorageConfig.S3.CONNECT_TIMEOUT_MILLIS))
-          .readTimeout(Duration.ofMillis(StorageConfig.S3.REQUEST_TIMEOUT_MILLIS))
-          .writeTimeout(Duration.ofMillis(StorageConfig.S3.REQUEST_TIMEOUT_MILLIS))
-          .followRedirects(false)
-          .build();
 
   /** A step of a request that may fail. */
   interface Handler<I, T> {
@@ -63,68 +32,42 @@ final class AzureCalls implements AutoCloseable {
   }
 
   AzureCalls(AzureLocation location, CredentialSource credentials) {
-    this.account = location.account();
-    this.container = HttpUrl.get(location.endpoint() + "/" + location.container());
+    this.clients = new ContainerClients(location);
     this.credentials = credentials;
-  }
-
-  HttpUrl.Builder containerUrl() {
-    return container.newBuilder().addQueryParameter("restype", "container");
-  }
-
-  HttpUrl.Builder blobUrl(String name) {
-    return container
-        .newBuilder()
-        .addEncodedPathSegments(
-            URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("%2F", "/"));
-  }
-
-  /** Like {@link #stream}, but closes the response. */
-  <T> T call(
-      String key,
-      Request.Builder request,
-      Handler<Response, T> onSuccess,
-      Handler<AzureError, T> onError)
-      throws IOException {
-    return stream(
-        key,
-        request,
-        response -> {
-          try (response) {
-            return onSuccess.handle(response);
-          }
-        },
-        onError);
   }
 
   /**
    * Sends a request until it succeeds, fails permanently or reaches the retry limit.
    *
-   * @param onSuccess takes ownership of the response; its failure repeats the request
    * @param onError handles a permanent error
    */
-  <T> T stream(
-      String key,
-      Request.Builder request,
-      Handler<Response, T> onSuccess,
-      Handler<AzureError, T> onError)
+  <T> T call(String key, Handler<BlobContainerClient, T> request, Handler<AzureError, T> onError)
       throws IOException {
     Callback<T> outcome =
         retry(
             () -> {
-              Response response = send(request);
-              if (response.isSuccessful()) {
-                T value = onSuccess.handle(response);
+              try {
+                T value = send(request);
                 return () -> value;
+              } catch (HttpResponseException failure) {
+                AzureError error = AzureError.of(failure.getResponse());
+                if (error.isTransient()) {
+                  throw error.toException(key);
+                }
+                return () -> onError.handle(error);
               }
-              response.close();
-              AzureError error = AzureError.of(response);
-              if (error.isTransient()) {
-                throw error.toException(key);
-              }
-              return () -> onError.handle(error);
             });
     return outcome.run();
+  }
+
+  /** Like {@link #call(String, Handler, Handler)}, for a request that expects no error. */
+  <T> T call(String key, Handler<BlobContainerClient, T> request) throws IOException {
+    return call(
+        key,
+        request,
+        error -> {
+          throw error.toException(key);
+        });
   }
 
   private interface Callback<T> {
@@ -168,29 +111,52 @@ final class AzureCalls implements AutoCloseable {
   }
 
   /** Sends a request, and again if it is denied and the credentials have been replaced. */
-  private Response send(Request.Builder request) throws IOException {
+  private <T> T send(Handler<BlobContainerClient, T> request) throws IOException {
     StoreCredentials used = credentials.load();
-    Response response = execute(request, used);
-    if (!AzureError.of(response).isDenial()) {
-      return response;
+    try {
+      return execute(request, used);
+    } catch (HttpResponseException failure) {
+      if (!AzureError.of(failure.getResponse()).isDenial()) {
+        throw failure;
+      }
+      credentials.invalidate(used);
+      StoreCredentials renewed = credentials.load();
+      if (renewed.equals(used)) {
+        throw failure;
+      }
+      return execute(request, renewed);
     }
-    response.close();
-    credentials.invalidate(used);
-    StoreCredentials renewed = credentials.load();
-    return renewed.equals(used) ? response : execute(request, renewed);
   }
 
-  private Response execute(Request.Builder request, StoreCredentials used) throws IOException {
-    request
-        .header("x-ms-version", API_VERSION)
-        .header("x-ms-date", HTTP_DATE.format(Instant.now()))
-        // Otherwise the client decompresses a blob that was stored with Content-Encoding: gzip.
-        .header("Accept-Encoding", "identity");
-    return http.newCall(AzureSigner.authorize(request.build(), account, used)).execute();
+  /** Unwraps the SDK's exceptions, except for an error response. */
+  private <T> T execute(Handler<BlobContainerClient, T> request, StoreCredentials used)
+      throws IOException {
+    BlobContainerClient container = clients.authorizedBy(used);
+    try {
+      return request.handle(container);
+    } catch (HttpResponseException response) {
+      throw response;
+    } catch (RuntimeException failure) {
+      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        if (cause instanceof IOException io && !isMalformedResponse(io)) {
+          throw io;
+        }
+      }
+      throw new StoreRejectedException(
+          "the response is not that of Azure Blob Storage",
+          "Check that the endpoint is the Blob service of the storage account.",
+          failure);
+    }
+  }
+
+  /** The SDK wraps the errors of its XML parser in an IOException. */
+  private static boolean isMalformedResponse(IOException failure) {
+    return failure.getCause() instanceof XMLStreamException
+        || failure.getCause() instanceof IllegalStateException;
   }
 
   @Override
   public void close() {
-    http.connectionPool().evictAll();
+    clients.close();
   }
 }

@@ -10,11 +10,11 @@ import dev.weir.storage.StoreRejectedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the credentials reference of a container. No metadata service is ever called. */
@@ -54,8 +54,8 @@ public final class AzureCredentials {
         variable.apply("AUTHORITY_HOST"),
         variable.apply("TENANT_ID"),
         variable.apply("CLIENT_ID"),
-        Path.of(variable.apply("FEDERATED_TOKEN_FILE")),
-        InstantSource.system());
+        variable.apply("FEDERATED_TOKEN_FILE"),
+        new OkHttpClient());
   }
 
   /** A directory with one file per value, which is read again periodically and after a denial. */

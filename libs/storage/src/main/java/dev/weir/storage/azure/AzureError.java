@@ -1,22 +1,24 @@
 package dev.weir.storage.azure;
 
+import com.azure.core.http.HttpHeaderName;
+import com.azure.core.http.HttpResponse;
 import dev.weir.storage.StoreAccessDeniedException;
 import dev.weir.storage.StoreRejectedException;
 import dev.weir.storage.StoreUnreachableException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Set;
-import okhttp3.Response;
 
 /**
- * An error response of the Blob service. Its body is not read, because it can quote the signature.
+ * An error response of the Blob service. Its body is not used, because it can quote the signature.
  *
  * @param code the service's error code; empty if another server, such as a proxy, responded
  */
 record AzureError(int status, String code) {
-  static AzureError of(Response response) {
-    String code = response.header("x-ms-error-code");
-    return new AzureError(response.code(), code != null && code.matches("\\w{1,100}") ? code : "");
+  static AzureError of(HttpResponse response) {
+    String code = response.getHeaderValue(HttpHeaderName.fromString("x-ms-error-code"));
+    return new AzureError(
+        response.getStatusCode(), code != null && code.matches("\\w{1,100}") ? code : "");
   }
 
   boolean isTransient() {

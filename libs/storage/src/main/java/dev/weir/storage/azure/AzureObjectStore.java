@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -30,8 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
-import okhttp3.HttpUrl;
-import okhttp3.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,9 +144,13 @@ public final class AzureObjectStore implements ObjectStore {
     String marker = "";
     do {
       BlobPage page = loadPage(prefix, "", marker, 1);
-      if (!page.entries().isEmpty()) {
-        hierarchical = page.hierarchical();
-        return true;
+      for (BlobPage.Entry entry : page.entries()) {
+        String name = entry.blob().key();
+        Optional<Boolean> found = new AzureBlob(calls, name, name).isInHierarchicalNamespace();
+        if (found.isPresent()) {
+          hierarchical = found.get();
+          return true;
+        }
       }
       marker = page.marker();
     } while (!marker.isEmpty());
@@ -158,33 +159,7 @@ public final class AzureObjectStore implements ObjectStore {
 
   private BlobPage loadPage(String prefix, String startFrom, String marker, int size)
       throws IOException {
-    HttpUrl.Builder list = calls.containerUrl();
-    Map.of(
-            "comp",
-            "list",
-            "include",
-            "metadata",
-            "maxresults",
-            Integer.toString(size),
-            "prefix",
-            prefix,
-            "startFrom",
-            marker.isEmpty() ? startFrom : "",
-            "marker",
-            marker)
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty()) {
-                list.addQueryParameter(name, value);
-              }
-            });
-    return calls.call(
-        "",
-        new Request.Builder().url(list.build()),
-        response -> BlobPage.read(response.body().byteStream()),
-        error -> {
-          throw error.toException("");
-        });
+    return calls.call("", container -> BlobPage.load(container, prefix, startFrom, marker, size));
   }
 
   @Override

@@ -9,16 +9,19 @@ import io.minio.credentials.Provider;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import okhttp3.HttpUrl;
 
 /**
  * Selects the credentials of the process's environment, in the order of the AWS SDK for Java: an
  * access key, a web identity, a profile, the container's role, and the instance's role.
  *
  * <p>The first configured source is final. If it fails, a later one is not tried, because that
- * would silently change the identity. The providers of the S3 library are not used: they read the
- * real environment only, lack the token file of EKS Pod Identity, and cannot report an outage.
+ * would silently change the identity. The AWS SDK is loaded only for a source that needs it.
  */
 final class AwsCredentialChain {
+  private static final String IMDS_IPV4 = "http://169.254.169.254";
+  private static final String IMDS_IPV6 = "http://[fd00:ec2::254]";
+
   private final AwsVariables variables;
   private final StorageConfig.S3 bucket;
 
@@ -36,8 +39,8 @@ final class AwsCredentialChain {
     return findAccessKey()
         .or(this::findWebIdentity)
         .or(() -> AwsProfile.find(variables).map(this::ofProfile))
-        .or(() -> RoleEndpoint.findContainer(variables).map(AwsCredentialChain::renewing))
-        .or(() -> RoleEndpoint.findInstance(variables).map(AwsCredentialChain::renewing))
+        .or(() -> ContainerRole.find(variables).map(role -> renewing(role::load)))
+        .or(() -> findInstanceUrl(variables).map(AwsCredentialChain::ofInstance))
         .orElseThrow(this::missing);
   }
 
@@ -64,7 +67,7 @@ final class AwsCredentialChain {
     return switch (profile.source()) {
       case AwsProfile.Role(String arn, String tokenFile) -> assuming(arn, tokenFile);
       case AwsProfile.Command(String line) ->
-          renewing(() -> CredentialProcess.run(line, profile.toString()));
+          renewing(() -> SdkCredentials.runProcess(line, profile.toString()));
       case AwsProfile.Key(Credentials key) -> new Fixed(key);
     };
   }
@@ -72,7 +75,41 @@ final class AwsCredentialChain {
   private Provider assuming(String role, String tokenFile) {
     String sts =
         variables.find("ENDPOINT_URL_STS").or(() -> variables.find("ENDPOINT_URL")).orElse(null);
-    return renewing(StsClient.of(new WebIdentity(role, tokenFile, sts), bucket)::assumeRole);
+    return assuming(new WebIdentity(role, tokenFile, sts), bucket);
+  }
+
+  /**
+   * Returns the provider of a web identity without sending a request.
+   *
+   * @throws WeirException INVALID_CONFIGURATION if the STS endpoint is missing or invalid
+   */
+  static Provider assuming(WebIdentity identity, StorageConfig.S3 bucket) {
+    StsEndpoint sts = new StsEndpoint(StsEndpoint.urlOf(identity, bucket), bucket.region());
+    return renewing(() -> sts.assumeRole(identity));
+  }
+
+  /**
+   * Returns the instance metadata service. Unlike in the AWS SDKs it must be enabled, so that a
+   * forgotten credential never selects the role that all processes of a node share.
+   */
+  static Optional<HttpUrl> findInstanceUrl(AwsVariables variables) {
+    String endpoint = "EC2_METADATA_SERVICE_ENDPOINT";
+    Optional<String> configured = variables.find(endpoint);
+    boolean enabled =
+        variables
+            .find("EC2_METADATA_DISABLED")
+            .map("false"::equalsIgnoreCase)
+            .orElse(configured.isPresent());
+    if (!enabled) {
+      return Optional.empty();
+    }
+    boolean ipv6 = variables.find(endpoint + "_MODE").filter("IPv6"::equalsIgnoreCase).isPresent();
+    return Optional.of(
+        variables.parseUrl(endpoint, configured.orElse(ipv6 ? IMDS_IPV6 : IMDS_IPV4)));
+  }
+
+  private static Provider ofInstance(HttpUrl endpoint) {
+    return renewing(() -> SdkCredentials.loadInstanceRole(endpoint));
   }
 
   private static Provider renewing(Callable<Credentials> source) {

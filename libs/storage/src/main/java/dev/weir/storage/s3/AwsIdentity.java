@@ -2,6 +2,7 @@ package dev.weir.storage.s3;
 
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.StoreCredentials.AccessKey;
 import io.minio.credentials.Credentials;
 import io.minio.credentials.Provider;
 import java.io.IOException;
@@ -26,9 +27,9 @@ public final class AwsIdentity {
   }
 
   /** Returns the current key, which is renewed before it expires. */
-  public AwsKey load() throws IOException {
+  public AccessKey load() throws IOException {
     S3Credentials.prepare(provider);
     Credentials current = provider.fetch();
-    return new AwsKey(current.accessKey(), current.secretKey(), current.sessionToken());
+    return new AccessKey(current.accessKey(), current.secretKey(), current.sessionToken());
   }
 }

@@ -3,28 +3,20 @@ package dev.weir.storage.s3;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import io.minio.credentials.Credentials;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
 
 /** A profile in the shared {@code config} and {@code credentials} files of AWS. Immutable. */
 final class AwsProfile {
-  private static final long FILE_BYTES_MAX = 4 << 20;
   private static final String DEFAULT = "default";
-  private static final Pattern SECTION = Pattern.compile("\\s*\\[\\s*(.*?)\\s*].*");
-
-  /** An indented line belongs to a nested setting, and a comment starts after whitespace. */
-  private static final Pattern PROPERTY =
-      Pattern.compile("(\\w+)\\s*=\\s*(.*?)(?:\\s+[#;].*)?\\s*");
-
   private static final String ROLE = "role_arn";
   private static final String TOKEN_FILE = "web_identity_token_file";
   private static final String PROCESS = "credential_process";
@@ -59,13 +51,16 @@ final class AwsProfile {
    */
   static Optional<AwsProfile> find(AwsVariables variables) {
     String name = variables.find("PROFILE").orElse(DEFAULT);
-    List<String> inConfig =
-        name.equals(DEFAULT) ? List.of(name, "profile " + name) : List.of("profile " + name);
     Map<String, String> properties = new HashMap<>();
-    variables.findFile("CONFIG_FILE", "config").ifPresent(file -> read(file, inConfig, properties));
+    variables
+        .findFile("CONFIG_FILE", "config")
+        .filter(Files::exists)
+        .ifPresent(file -> properties.putAll(read(file, ProfileFile.Type.CONFIGURATION, name)));
     variables
         .findFile("SHARED_CREDENTIALS_FILE", "credentials")
-        .ifPresent(file -> read(file, List.of(name), properties));
+        .filter(Files::exists)
+        .ifPresent(file -> properties.putAll(read(file, ProfileFile.Type.CREDENTIALS, name)));
+    properties.values().removeIf(String::isEmpty);
     if (properties.isEmpty() && !name.equals(DEFAULT)) {
       throw variables.invalid(
           "PROFILE",
@@ -107,35 +102,21 @@ final class AwsProfile {
     return S3Credentials.require(properties.get(property), property + " of " + this);
   }
 
-  private static void read(Path file, List<String> sections, Map<String, String> properties) {
-    boolean selected = false;
-    for (String line : lines(file)) {
-      Matcher section = SECTION.matcher(line);
-      Matcher property = PROPERTY.matcher(line);
-      if (section.matches()) {
-        selected = sections.contains(section.group(1).replaceAll("\\s+", " "));
-      } else if (selected && property.matches() && !property.group(2).isEmpty()) {
-        properties.put(property.group(1).toLowerCase(Locale.ROOT), property.group(2));
-      }
-    }
-  }
-
-  private static List<String> lines(Path file) {
-    String problem = "is larger than " + FILE_BYTES_MAX + " bytes";
+  private static Map<String, String> read(Path file, ProfileFile.Type type, String name) {
     try {
-      if (!Files.exists(file)) {
-        return List.of();
-      }
-      if (Files.size(file) <= FILE_BYTES_MAX) {
-        return Files.readAllLines(file);
-      }
-    } catch (IOException failure) {
-      problem = "cannot be read (" + failure.getClass().getSimpleName() + ")";
+      return ProfileFile.builder()
+          .type(type)
+          .content(file)
+          .build()
+          .profile(name)
+          .map(Profile::properties)
+          .orElse(Map.of());
+    } catch (IllegalArgumentException | UncheckedIOException failure) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "the AWS profile file " + file + " cannot be read: " + failure.getMessage(),
+          "Check its syntax, and that Weir's user may read it.");
     }
-    throw new WeirException(
-        ErrorCode.INVALID_CONFIGURATION,
-        "the AWS profile file " + file + " " + problem,
-        "Check that it is a UTF-8 text file that Weir's user may read.");
   }
 
   @Override

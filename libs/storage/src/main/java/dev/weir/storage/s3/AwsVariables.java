@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import okhttp3.HttpUrl;
 
 /**
  * The standard environment variables of the AWS SDKs. A blank variable counts as unset.
@@ -37,6 +38,18 @@ record AwsVariables(String prefix, Map<String, String> environment) {
                 findByName("HOME")
                     .filter(_ -> prefix.equals("AWS"))
                     .map(home -> Path.of(home, ".aws", defaultName)));
+  }
+
+  /**
+   * Parses a URL that a variable determines.
+   *
+   * @throws WeirException INVALID_CONFIGURATION
+   */
+  HttpUrl parseUrl(String suffix, String text) {
+    if (HttpUrl.parse(text) instanceof HttpUrl url) {
+      return url;
+    }
+    throw invalid(suffix, "is not an http or https URL");
   }
 
   /** Returns the error for a variable with an unusable value, which it does not quote. */

@@ -10,12 +10,12 @@ import io.minio.credentials.Credentials;
 import io.minio.credentials.Provider;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import okhttp3.HttpUrl;
+import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
 
 /** Vends credentials through STS {@code AssumeRole} with a {@link SessionPolicy}. Thread-safe. */
 final class S3CredentialVendor implements CredentialVendor {
@@ -28,7 +28,7 @@ final class S3CredentialVendor implements CredentialVendor {
 
   private S3CredentialVendor(
       StorageConfig.S3 store, CredentialVending settings, Provider identity) {
-    Optional<String> amazon = StsClient.findAmazonEndpoint(store);
+    Optional<String> amazon = StsEndpoint.findAmazonUrl(store);
     if (amazon.isPresent() && settings.roleArn() == null) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
@@ -46,7 +46,8 @@ final class S3CredentialVendor implements CredentialVendor {
             requireUrl(
                 "stsEndpoint",
                 Objects.requireNonNullElse(
-                    settings.stsEndpoint(), amazon.orElse(store.endpoint()))));
+                    settings.stsEndpoint(), amazon.orElse(store.endpoint()))),
+            store.region());
   }
 
   /**
@@ -61,12 +62,14 @@ final class S3CredentialVendor implements CredentialVendor {
 
   @Override
   public Vended vend(CredentialVendor.Access access, String user) throws IOException {
-    Map<String, String> parameters = new HashMap<>();
-    parameters.put("Policy", SessionPolicy.of(store, access));
-    parameters.put("DurationSeconds", Integer.toString(settings.lifetimeSeconds()));
-    parameters.put("RoleSessionName", sessionName(user));
-    parameters.compute("RoleArn", (_, _) -> settings.roleArn());
-    Credentials session = assumeRole(parameters);
+    Credentials session =
+        assumeRole(
+            AssumeRoleRequest.builder()
+                .policy(SessionPolicy.of(store, access))
+                .durationSeconds(settings.lifetimeSeconds())
+                .roleSessionName(sessionName(user))
+                .roleArn(settings.roleArn())
+                .build());
     Instant expiration = session.expiration().toInstant();
     return new Vended(
         Map.of(
@@ -81,16 +84,16 @@ final class S3CredentialVendor implements CredentialVendor {
         expiration);
   }
 
-  private Credentials assumeRole(Map<String, String> parameters) throws IOException {
+  private Credentials assumeRole(AssumeRoleRequest request) throws IOException {
     BooleanSupplier replaceKey = S3Credentials.prepare(identity);
     try {
-      return sts.assumeRole(parameters, identity.fetch(), store.region());
+      return sts.assumeRole(request, identity.fetch());
     } catch (StoreRejectedException rejected) {
       // During a rotation, the server may just have switched to the Secret's other key.
       if (!replaceKey.getAsBoolean()) {
         throw rejected;
       }
-      return sts.assumeRole(parameters, identity.fetch(), store.region());
+      return sts.assumeRole(request, identity.fetch());
     }
   }
 

@@ -12,7 +12,6 @@ import io.minio.credentials.Provider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +34,7 @@ final class S3Credentials {
    */
   static Provider open(StorageConfig.S3 config, Map<String, String> environment) {
     if (config.webIdentity() instanceof WebIdentity identity) {
-      return new TemporaryCredentials(
-          StsClient.of(identity, config)::assumeRole, Clock.systemUTC());
+      return AwsCredentialChain.assuming(identity, config);
     }
     String reference = config.credentialsRef();
     String name = reference.substring(reference.indexOf(':') + 1);

@@ -56,7 +56,7 @@ final class SessionPolicy {
     if (access.writable() && !access.immutable().isEmpty()) {
       statements.add(statement("Deny", WRITE, below(root, access.immutable())));
     }
-    if (StsClient.findAmazonEndpoint(store).isPresent()) {
+    if (StsEndpoint.findAmazonUrl(store).isPresent()) {
       // The bucket's default encryption may use KMS, even if Weir requests none.
       statements.add(
           when(

@@ -1,102 +1,148 @@
 package dev.weir.storage.s3;
 
-import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.config.WebIdentity;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.StoreRejectedException;
 import dev.weir.storage.StoreUnreachableException;
-import io.minio.Signer;
-import io.minio.Time;
-import io.minio.Xml;
-import io.minio.credentials.AssumeRoleProvider;
 import io.minio.credentials.Credentials;
-import io.minio.credentials.WebIdentityProvider;
-import io.minio.errors.MinioException;
-import io.minio.errors.XmlParserException;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.util.Map;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import okhttp3.HttpUrl;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
+import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
+import software.amazon.awssdk.utils.FunctionalUtils;
 
 /**
- * The actions of a security token service. The SDK's providers are not used, because they discard
- * the cause of a rejection and cannot sign with temporary credentials. Thread-safe.
+ * The actions of a security token service. Thread-safe.
  *
- * <p>An action throws {@link StoreUnreachableException} if a retry may succeed, and {@link
- * StoreRejectedException} otherwise.
+ * <p>An action returns credentials with an expiration. It throws {@link StoreUnreachableException}
+ * if a retry may succeed, and {@link StoreRejectedException} otherwise.
  */
 final class StsEndpoint {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final int RESPONSE_BYTES_MAX = 256 * 1024;
-  private static final MediaType FORM = MediaType.get("application/x-www-form-urlencoded");
+  private static final int TIMEOUT_MILLIS = 10_000;
+  private static final int MESSAGE_LENGTH_MAX = 500;
+  private static final Pattern AMAZON_S3 = Pattern.compile(".+\\.(amazonaws\\.com(\\.cn)?)");
 
   /** Error codes that are transient, although they arrive with status 400. */
   private static final Set<String> TRANSIENT = Set.of("IDPCommunicationError", "Throttling");
 
   private final HttpUrl url;
+  private final StsClient client;
 
-  // A redirect would send the token to a server that was not configured.
-  private final OkHttpClient http =
-      new OkHttpClient.Builder().callTimeout(TIMEOUT).followRedirects(false).build();
-
-  StsEndpoint(HttpUrl url) {
+  /**
+   * Creates the client without sending a request. Every setting is explicit, because the SDK's
+   * defaults come from the environment, the user's profile and the instance metadata service.
+   */
+  StsEndpoint(HttpUrl url, String region) {
     this.url = url;
+    this.client =
+        StsClient.builder()
+            .endpointOverride(url.uri())
+            .region(Region.of(region))
+            .credentialsProvider(AnonymousCredentialsProvider.create())
+            .defaultsMode(DefaultsMode.STANDARD)
+            .fipsEnabled(false)
+            .dualstackEnabled(false)
+            .httpClient(UrlConnectionHttpClient.create(StsEndpoint::connect))
+            .overrideConfiguration(
+                settings ->
+                    settings
+                        .defaultProfileFile(ProfileFile.aggregator().build())
+                        .addExecutionInterceptor(new ExactPath(url.encodedPath()))
+                        .retryStrategy(AwsRetryStrategy.doNotRetry()))
+            .build();
   }
 
-  Credentials assumeRoleWithWebIdentity(String roleArn, String token) throws IOException {
-    String form =
-        form(
-            "AssumeRoleWithWebIdentity",
-            Map.of("RoleArn", roleArn, "RoleSessionName", "weir", "WebIdentityToken", token));
-    String body =
-        send(
-            post(form).build(),
-            token,
-            "the web identity token for role " + roleArn,
-            "Check that the role trusts the token's issuer, audience and ServiceAccount, and that the token has not expired.");
-    return parse(
-        body, WebIdentityProvider.Response.class, WebIdentityProvider.Response::getCredentials);
+  private static HttpURLConnection connect(URI uri) {
+    var connection =
+        (HttpURLConnection) FunctionalUtils.invokeSafely(() -> uri.toURL().openConnection());
+    connection.setConnectTimeout(TIMEOUT_MILLIS);
+    connection.setReadTimeout(TIMEOUT_MILLIS);
+    return connection;
   }
 
-  Credentials assumeRole(Map<String, String> parameters, Credentials caller, String region)
-      throws IOException {
-    String form = form("AssumeRole", parameters);
-    Request.Builder request =
-        post(form)
-            .header("Host", url.uri().getRawAuthority())
-            .header("x-amz-date", ZonedDateTime.now(ZoneOffset.UTC).format(Time.AMZ_DATE_FORMAT));
-    if (caller.sessionToken() != null) {
-      request.header("x-amz-security-token", caller.sessionToken());
+  /**
+   * Returns the STS endpoint of a web identity. It is not guessed for stores other than Amazon S3,
+   * because whichever server receives the token can assume the role.
+   *
+   * @throws WeirException INVALID_CONFIGURATION if it is missing or invalid
+   */
+  static HttpUrl urlOf(WebIdentity identity, StorageConfig.S3 bucket) {
+    String configured =
+        Optional.ofNullable(identity.stsEndpoint()).or(() -> findAmazonUrl(bucket)).orElse(null);
+    HttpUrl url = configured == null ? null : HttpUrl.parse(configured);
+    if (url == null || !url.username().isEmpty()) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          configured == null
+              ? "web identity requires an STS endpoint, because "
+                  + bucket.endpoint()
+                  + " is not Amazon S3"
+              : "the STS endpoint is not an http or https URL without credentials",
+          "Set webIdentity.stsEndpoint of the bucket, or AWS_ENDPOINT_URL_STS. MinIO and Ceph serve STS at their S3 endpoint.");
     }
-    Request signed;
-    try {
-      signed =
-          Signer.signV4Sts(
-              request.build(), region, caller.accessKey(), caller.secretKey(), Sha256.hex(form));
-    } catch (MinioException failure) {
-      throw new IOException("cannot sign a request to " + this, failure);
-    }
-    String body =
-        send(
-            signed,
-            caller.sessionToken(),
-            "AssumeRole",
-            "Check that the store has STS, and that Weir's credentials may assume the role of credentialVending for its lifetime.");
-    return parse(
-        body, AssumeRoleProvider.Response.class, AssumeRoleProvider.Response::getCredentials);
+    return url;
+  }
+
+  /** Returns the regional endpoint of AWS STS, if the bucket is in Amazon S3. */
+  static Optional<String> findAmazonUrl(StorageConfig.S3 bucket) {
+    Matcher amazon = AMAZON_S3.matcher(HttpUrl.get(bucket.endpoint()).host());
+    return amazon.matches()
+        ? Optional.of("https://sts." + bucket.region() + "." + amazon.group(1))
+        : Optional.empty();
+  }
+
+  /** Rereads the token file, because the kubelet replaces it. */
+  Credentials assumeRole(WebIdentity identity) throws IOException {
+    String token = TokenFiles.read(identity.tokenFile(), "web identity");
+    AssumeRoleWithWebIdentityRequest request =
+        AssumeRoleWithWebIdentityRequest.builder()
+            .roleArn(identity.roleArn())
+            .roleSessionName("weir")
+            .webIdentityToken(token)
+            .build();
+    return call(
+        () -> client.assumeRoleWithWebIdentity(request).credentials(),
+        token,
+        "the web identity token for role " + identity.roleArn(),
+        "Check that the role trusts the token's issuer, audience and ServiceAccount, and that the token has not expired.");
+  }
+
+  Credentials assumeRole(AssumeRoleRequest request, Credentials caller) throws IOException {
+    var key =
+        StaticCredentialsProvider.create(
+            SdkCredentials.of(caller.accessKey(), caller.secretKey(), caller.sessionToken()));
+    AssumeRoleRequest signed =
+        request.toBuilder().overrideConfiguration(call -> call.credentialsProvider(key)).build();
+    return call(
+        () -> client.assumeRole(signed).credentials(),
+        caller.sessionToken(),
+        "AssumeRole",
+        "Check that the store has STS, and that Weir's credentials may assume the role of credentialVending for its lifetime.");
   }
 
   @Override
@@ -104,66 +150,60 @@ final class StsEndpoint {
     return "the STS at " + url;
   }
 
-  private static String form(String action, Map<String, String> parameters) {
-    return parameters.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .map(
-            each ->
-                each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
-        .collect(Collectors.joining("&", "Action=" + action + "&Version=2011-06-15&", ""));
-  }
-
-  private Request.Builder post(String form) {
-    return new Request.Builder()
-        .url(url)
-        .post(RequestBody.create(form.getBytes(StandardCharsets.UTF_8), FORM));
-  }
-
   /**
+   * The SDK's exceptions are not retained, because they may quote a credential.
+   *
    * @param token a secret that an error response may quote
    */
-  private String send(Request request, @Nullable String token, String subject, String hint)
+  private Credentials call(
+      Supplier<software.amazon.awssdk.services.sts.model.@Nullable Credentials> action,
+      @Nullable String token,
+      String subject,
+      String hint)
       throws IOException {
-    int status;
-    String body;
-    try (Response response = http.newCall(request).execute()) {
-      status = response.code();
-      body = response.peekBody(RESPONSE_BYTES_MAX).string();
-    } catch (IOException failure) {
-      throw new StoreUnreachableException(
-          this + " did not respond: " + failure.getMessage(), failure);
-    }
-    if (status == 200) {
-      return body;
-    }
-    String error = token == null ? body : body.replace(token, "[token]");
-    String code = element(error, "Code");
-    String detail =
-        code.isEmpty() ? "HTTP status " + status : code + ": " + element(error, "Message");
-    if ((status >= 500 && status != 501) || status == 429 || TRANSIENT.contains(code)) {
-      throw new StoreUnreachableException(this + " is unavailable: " + detail, null);
-    }
-    throw new StoreRejectedException(this + " rejected " + subject + ": " + detail, hint, null);
-  }
-
-  private static String element(String xml, String name) {
-    Matcher element = Pattern.compile("<" + name + ">([^<]{0,500})").matcher(xml);
-    return element.find() ? element.group(1) : "";
-  }
-
-  private <T> Credentials parse(String body, Class<T> type, Function<T, Credentials> content)
-      throws StoreRejectedException {
     try {
-      Credentials credentials = content.apply(Xml.unmarshal(type, body));
-      if (credentials != null) {
-        return credentials;
+      var issued = action.get();
+      if (issued != null && issued.accessKeyId() != null && issued.secretAccessKey() != null) {
+        return TemporaryCredentials.of(
+            issued.accessKeyId(),
+            issued.secretAccessKey(),
+            issued.sessionToken(),
+            issued.expiration());
       }
-    } catch (XmlParserException expected) {
-      // The parser's message is omitted, because it may quote a credential.
+    } catch (AwsServiceException error) {
+      int status = error.statusCode();
+      String code = error.awsErrorDetails().errorCode();
+      String quoted =
+          code == null
+              ? "HTTP status " + status
+              : code + ": " + error.awsErrorDetails().errorMessage();
+      String detail =
+          Excerpts.of(
+              token == null ? quoted : quoted.replace(token, "[token]"), MESSAGE_LENGTH_MAX);
+      if ((status >= 500 && status != 501)
+          || status == 429
+          || (code != null && TRANSIENT.contains(code))) {
+        throw new StoreUnreachableException(this + " is unavailable: " + detail, null);
+      }
+      throw new StoreRejectedException(this + " rejected " + subject + ": " + detail, hint, null);
+    } catch (SdkException failure) {
+      if (failure.getCause() instanceof IOException cause) {
+        throw new StoreUnreachableException(
+            this + " did not respond: " + cause.getMessage(), cause);
+      }
     }
     throw new StoreRejectedException(
         this + " returned no credentials",
         "Check that the STS endpoint is the URL of a security token service.",
         null);
+  }
+
+  /** Removes the slash that the SDK appends to the endpoint's path. */
+  private record ExactPath(String path) implements ExecutionInterceptor {
+    @Override
+    public SdkHttpRequest modifyHttpRequest(
+        Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+      return context.httpRequest().copy(request -> request.encodedPath(path));
+    }
   }
 }

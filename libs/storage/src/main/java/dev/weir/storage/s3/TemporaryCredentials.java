@@ -1,128 +1,30 @@
 package dev.weir.storage.s3;
 
+import dev.weir.storage.remote.RenewedCredentials;
+import io.minio.Time;
 import io.minio.credentials.Credentials;
 import io.minio.credentials.Provider;
-import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The temporary credentials of a role. Once half of their lifetime has passed, a request renews
- * them in the background, so requests wait for the issuer, and fail with it, only when no valid
- * credentials are left. At most one renewal runs at a time. Thread-safe.
- */
-final class TemporaryCredentials implements Provider {
-  /** The delay between attempts to renew credentials that are still valid. */
-  static final Duration RETRY_DELAY = Duration.ofSeconds(10);
-
-  private static final Logger LOG = LoggerFactory.getLogger(TemporaryCredentials.class);
-
-  /**
-   * Credentials are not used during the last 1/60 of their lifetime (a minute of the usual hour),
-   * to allow for clock skew and for requests in flight.
-   */
-  private static final int MARGIN_DIVISOR = 60;
-
-  private final Callable<Credentials> issuer;
-  private final InstantSource clock;
-  private @Nullable Credentials current;
-  private Instant renewAt = Instant.MIN;
-  private Instant usableUntil = Instant.MIN;
-  private @Nullable FutureTask<Credentials> renewal;
+/** The temporary credentials of a role, for the S3 client. Thread-safe. */
+final class TemporaryCredentials extends RenewedCredentials<Credentials> implements Provider {
+  /** The lifetime assumed for credentials that state none, so that a replaced key is noticed. */
+  private static final Duration DEFAULT_LIFETIME = Duration.ofHours(1);
 
   TemporaryCredentials(Callable<Credentials> issuer, InstantSource clock) {
-    this.issuer = issuer;
-    this.clock = clock;
+    super(issuer, issued -> issued.expiration().toInstant(), clock);
   }
 
-  /** Ensures that {@link #fetch} returns valid credentials. */
-  void prepare() throws IOException {
-    Future<Credentials> pending;
-    synchronized (this) {
-      Instant now = clock.instant();
-      if (now.isBefore(usableUntil)) {
-        if (!now.isBefore(renewAt)) {
-          Future<Credentials> unused = startRenewal();
-        }
-        return;
-      }
-      pending = startRenewal();
-    }
-    try {
-      pending.get();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for S3 credentials");
-    } catch (ExecutionException failure) {
-      throw failure.getCause() instanceof IOException io ? io : new IOException(failure.getCause());
-    }
-  }
-
-  @Override
-  public synchronized Credentials fetch() {
-    return Objects.requireNonNull(current, "prepare() was not called");
-  }
-
-  /** Makes the next request wait for new credentials. */
-  synchronized void invalidate() {
-    usableUntil = Instant.MIN;
-  }
-
-  @Override
-  public String toString() {
-    return "temporary credentials";
-  }
-
-  private synchronized Future<Credentials> startRenewal() {
-    FutureTask<Credentials> task = renewal;
-    if (task == null) {
-      task = new FutureTask<>(this::renew);
-      renewal = task;
-      Thread.ofVirtual().name("weir-s3-credentials").start(task);
-    }
-    return task;
-  }
-
-  private Credentials renew() throws Exception {
-    try {
-      Credentials renewed = issuer.call();
-      accept(renewed);
-      return renewed;
-    } catch (Exception failure) {
-      postpone(failure);
-      throw failure;
-    }
-  }
-
-  private synchronized void accept(Credentials renewed) {
-    Instant now = clock.instant();
-    Instant expiration = renewed.expiration().toInstant();
-    Duration lifetime = Duration.between(now, expiration);
-    current = renewed;
-    renewAt = now.plus(lifetime.dividedBy(2));
-    usableUntil = expiration.minus(lifetime.dividedBy(MARGIN_DIVISOR));
-    renewal = null;
-  }
-
-  private synchronized void postpone(Exception failure) {
-    Instant now = clock.instant();
-    if (now.isBefore(usableUntil)) {
-      LOG.warn(
-          "S3 credentials were not renewed validUntil={} cause={}",
-          usableUntil,
-          failure.getMessage());
-    }
-    renewAt = now.plus(RETRY_DELAY);
-    renewal = null;
+  /** Returns credentials with an expiration. */
+  static Credentials of(
+      String id, String secret, @Nullable String sessionToken, @Nullable Instant expiration) {
+    Instant end = Objects.requireNonNullElse(expiration, Instant.now().plus(DEFAULT_LIFETIME));
+    return new Credentials(id, secret, sessionToken, new Time.S3Time(end.atZone(ZoneOffset.UTC)));
   }
 }

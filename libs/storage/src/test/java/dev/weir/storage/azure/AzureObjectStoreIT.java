@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import okhttp3.Request;
 import org.junit.jupiter.api.Test;
 
 class AzureObjectStoreIT extends ObjectStoreContractTest {
@@ -123,15 +122,14 @@ class AzureObjectStoreIT extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldOverrideTheApiVersionOfASasToken() throws IOException {
-    Request request = new Request.Builder().url(location.endpoint() + "?comp=list").build();
+  void shouldSignListingsWithReservedCharacters() throws IOException {
+    String prefix = "z,a+b&c=%2C?#/";
+    store.put(prefix + "1", new byte[0], PutCondition.NONE);
+    store.put(prefix + "2", new byte[0], PutCondition.NONE);
 
-    Request signed =
-        AzureSigner.authorize(
-            request, location.account(), new StoreCredentials.SasToken("sv=2018-11-09&sig=a%2B"));
-
-    assertThat(signed.url().encodedQuery())
-        .isEqualTo("comp=list&sv=2018-11-09&sig=a%2B&api-version=" + AzureCalls.API_VERSION);
+    assertThat(store.list(prefix, prefix + "1", 9))
+        .extracting(ObjectInfo::key)
+        .containsExactly(prefix + "2");
   }
 
   @Test

@@ -1,13 +1,9 @@
 package dev.weir.storage.azure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectKeys;
-import dev.weir.storage.StoreRejectedException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -82,31 +78,6 @@ class BlobListingTest {
     assertThat(requests).hasValueLessThanOrEqualTo(requestsMax);
   }
 
-  @Test
-  void shouldParseTheEntriesOfAHierarchicalNamespace() throws IOException {
-    String blob =
-        """
-    <Blob>%s<Properties><Last-Modified>Thu, 01 Jan 1970 00:00:01 GMT</Last-Modified><Etag>0x1</Etag>
-    <ResourceType>%s</ResourceType><Content-Length>7</Content-Length></Properties>
-    <Metadata><Name>other</Name><Blob>x</Blob><Etag>y</Etag></Metadata></Blob>""";
-    String xml =
-        "\ufeff<EnumerationResults><Blobs>"
-            + blob.formatted("<Name>d</Name>", "directory")
-            + blob.formatted("<Name Encoded='true'>d%2Fa+b</Name>", "file")
-            + "</Blobs><NextMarker>m</NextMarker></EnumerationResults>";
-
-    assertThat(BlobPage.read(new ByteArrayInputStream(xml.getBytes(UTF_8))))
-        .isEqualTo(
-            new BlobPage(
-                List.of(
-                    new BlobPage.Entry(new ObjectInfo("d", 7, "0x1", 1000), true),
-                    new BlobPage.Entry(new ObjectInfo("d/a+b", 7, "0x1", 1000), false)),
-                "m",
-                true));
-    assertThatThrownBy(() -> BlobPage.read(new ByteArrayInputStream("<html/>".getBytes(UTF_8))))
-        .isInstanceOf(StoreRejectedException.class);
-  }
-
   private static BlobListing.Pages service(
       List<String> names, boolean hierarchical, boolean seeks, IntSupplier pageSize) {
     Comparator<String> order =
@@ -125,8 +96,7 @@ class BlobListingTest {
           sorted.subList(from, to).stream()
               .map(name -> new BlobPage.Entry(new ObjectInfo(name, 1, "", 0), false))
               .toList(),
-          to == sorted.size() ? "" : Integer.toString(to),
-          hierarchical);
+          to == sorted.size() ? "" : Integer.toString(to));
     };
   }
 

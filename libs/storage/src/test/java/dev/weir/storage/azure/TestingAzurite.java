@@ -1,7 +1,16 @@
 package dev.weir.storage.azure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.azure.core.http.HttpHeaderName;
+import com.azure.core.http.HttpHeaders;
+import com.azure.core.http.HttpMethod;
+import com.azure.core.http.HttpRequest;
+import com.azure.core.http.HttpResponse;
+import com.azure.core.util.Context;
+import com.azure.storage.blob.BlobContainerClient;
+import com.azure.storage.common.StorageSharedKeyCredential;
 import dev.weir.contracts.config.AzureLocation;
 import dev.weir.contracts.testing.SharedServer;
 import dev.weir.contracts.testing.TestingNpmProject;
@@ -19,8 +28,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import okhttp3.Request;
-import okhttp3.RequestBody;
 
 /**
  * Azurite, Microsoft's emulator of Azure Blob Storage, in memory, on a loopback port and without
@@ -109,13 +116,8 @@ public final class TestingAzurite {
             prefix,
             "http://127.0.0.1:" + port + "/" + ACCOUNT);
     try (AzureCalls calls = new AzureCalls(location, KEY)) {
-      return calls.call(
-          "",
-          new Request.Builder().url(calls.containerUrl().build()).put(RequestBody.EMPTY),
-          _ -> location,
-          error -> {
-            throw error.toException("");
-          });
+      calls.call("", BlobContainerClient::createIfNotExists);
+      return location;
     }
   }
 
@@ -129,18 +131,18 @@ public final class TestingAzurite {
       AzureLocation location, String name, byte[] content, Map<String, String> headers)
       throws IOException {
     try (AzureCalls calls = new AzureCalls(location, KEY)) {
-      Request.Builder request =
-          new Request.Builder()
-              .url(calls.blobUrl(name).build())
-              .header("x-ms-blob-type", "BlockBlob")
-              .put(RequestBody.create(content));
-      headers.forEach(request::header);
       calls.call(
           name,
-          request,
-          _ -> name,
-          error -> {
-            throw error.toException(name);
+          container -> {
+            HttpRequest request =
+                new HttpRequest(HttpMethod.PUT, container.getBlobClient(name).getBlobUrl())
+                    .setHeaders(new HttpHeaders(headers))
+                    .setHeader(HttpHeaderName.fromString("x-ms-blob-type"), "BlockBlob")
+                    .setBody(content);
+            try (HttpResponse response =
+                container.getHttpPipeline().sendSync(request, Context.NONE)) {
+              return assertThat(response.getStatusCode()).isEqualTo(201);
+            }
           });
     }
   }
@@ -170,6 +172,8 @@ public final class TestingAzurite {
             version,
             permissions,
             end,
-            URLEncoder.encode(AzureSigner.sign(ACCOUNT_KEY, signed), UTF_8));
+            URLEncoder.encode(
+                new StorageSharedKeyCredential(ACCOUNT, ACCOUNT_KEY).computeHmac256(signed),
+                UTF_8));
   }
 }

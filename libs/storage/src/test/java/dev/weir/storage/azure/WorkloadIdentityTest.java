@@ -6,18 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.weir.contracts.config.AzureLocation;
-import dev.weir.storage.CredentialSource;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.StoreCredentials;
+import dev.weir.storage.StoreRejectedException;
+import dev.weir.storage.StoreUnreachableException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,8 +33,8 @@ class WorkloadIdentityTest {
   private HttpServer server;
   private String url;
   private Path file;
-  private Instant now = Instant.EPOCH;
-  private volatile boolean rejects;
+  private WorkloadIdentity identity;
+  private volatile int status = 200;
 
   @BeforeEach
   void start() throws IOException {
@@ -47,10 +48,10 @@ class WorkloadIdentityTest {
               URLDecoder.decode(
                   new String(exchange.getRequestBody().readAllBytes(), UTF_8), UTF_8));
           String body =
-              rejects
-                  ? "{\"error_description\":\"AADSTS700213 for second-jwt\"}"
+              status != 200
+                  ? "{\"error\":\"invalid_client\",\"error_description\":\"AADSTS700213 for second-jwt\"}"
                   : "{\"expires_in\":3600,\"access_token\":\"t" + requests.size() + "\"}";
-          exchange.sendResponseHeaders(rejects ? 401 : 200, 0);
+          exchange.sendResponseHeaders(status, 0);
           exchange.getResponseBody().write(body.getBytes(UTF_8));
           exchange.close();
         });
@@ -62,6 +63,24 @@ class WorkloadIdentityTest {
           exchange.close();
         });
     server.start();
+    identity =
+        new WorkloadIdentity(
+            url.replace("http:", "https:"), "tenant", "client", file.toString(), loopbackOnly());
+  }
+
+  /** Sends the SDK's HTTPS requests in plain text, and refuses those for any other server. */
+  private OkHttpClient loopbackOnly() {
+    return new OkHttpClient.Builder()
+        .addInterceptor(
+            chain -> {
+              HttpUrl plain = chain.request().url().newBuilder().scheme("http").build();
+              if (!plain.toString().startsWith(url)) {
+                requests.add("refused " + plain);
+                throw new IOException("not the test's server");
+              }
+              return chain.proceed(chain.request().newBuilder().url(plain).build());
+            })
+        .build();
   }
 
   @AfterEach
@@ -71,19 +90,6 @@ class WorkloadIdentityTest {
 
   @Test
   void shouldAuthorizeRequestsWithTheExchangedToken() throws IOException {
-    CredentialSource identity =
-        AzureCredentials.open(
-            "env:AZURE",
-            Map.of(
-                "AZURE_AUTHORITY_HOST",
-                url,
-                "AZURE_TENANT_ID",
-                "tenant",
-                "AZURE_CLIENT_ID",
-                "client",
-                "AZURE_FEDERATED_TOKEN_FILE",
-                file.toString()));
-
     try (ObjectStore store =
         new AzureObjectStore(AzureLocation.of("account", "container", "", url), identity, false)) {
       store.delete(List.of("a", "b"));
@@ -92,28 +98,48 @@ class WorkloadIdentityTest {
     assertThat(requests).hasSize(3).endsWith("Bearer t1", "Bearer t1");
     assertThat(requests.getFirst())
         .contains(
-            "client_id=client",
-            "client_assertion=first-jwt",
-            "scope=https://storage.azure.com/.default");
+            "client_id=client", "client_assertion=first-jwt", "https://storage.azure.com/.default");
   }
 
   @Test
-  void shouldRenewEarlyAndFailOnlyAfterExpiry() throws IOException {
-    WorkloadIdentity identity = new WorkloadIdentity(url, "tenant", "client", file, () -> now);
-    identity.load();
+  void shouldRenewWithTheCurrentFederatedToken() throws IOException {
+    identity.exchange();
     Files.writeString(file, "second-jwt");
 
-    now = now.plusSeconds(2000);
-    assertThat(identity.load()).isEqualTo(new StoreCredentials.BearerToken("t2"));
+    assertThat(identity.exchange().getToken()).isEqualTo("t2");
     assertThat(requests.getLast()).contains("second-jwt");
+  }
 
-    rejects = true;
-    now = now.plusSeconds(2000);
-    assertThat(identity.load()).isEqualTo(new StoreCredentials.BearerToken("t2"));
-
-    now = now.plusSeconds(2000);
+  @Test
+  void shouldDistinguishARejectionFromAnOutage() throws IOException {
+    Files.writeString(file, "second-jwt");
+    status = 401;
     assertThatThrownBy(identity::load)
+        .isInstanceOf(StoreRejectedException.class)
         .hasMessageContaining("AADSTS700213")
         .hasMessageNotContaining("second-jwt");
+
+    status = 503;
+    assertThatThrownBy(identity::load).isInstanceOf(StoreUnreachableException.class);
+    server.stop(0);
+    assertThatThrownBy(identity::load).isInstanceOf(StoreUnreachableException.class);
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void shouldRefuseAnAuthorityWithoutTls() {
+    Map<String, String> environment =
+        Map.of(
+            "AZURE_AUTHORITY_HOST",
+            url,
+            "AZURE_TENANT_ID",
+            "tenant",
+            "AZURE_CLIENT_ID",
+            "client",
+            "AZURE_FEDERATED_TOKEN_FILE",
+            file.toString());
+
+    assertThatThrownBy(() -> AzureCredentials.open("env:AZURE", environment))
+        .hasMessageContaining("is not an https URL");
   }
 }

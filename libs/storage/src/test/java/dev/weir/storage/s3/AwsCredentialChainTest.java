@@ -120,11 +120,11 @@ class AwsCredentialChainTest {
   @Test
   void shouldSendAContainerTokenInPlainTextOnlyToALocalAgent() {
     environment.put(FULL_URI, "http://agent.example.com/credentials");
-    assertThatThrownBy(() -> RoleEndpoint.findContainerUrl(variables()))
+    assertThatThrownBy(() -> ContainerRole.find(variables()))
         .hasMessageStartingWith(FULL_URI + " must use https");
 
     environment.put(FULL_URI, "https://agent.example.com/credentials");
-    assertThat(RoleEndpoint.findContainerUrl(variables())).isPresent();
+    assertThat(ContainerRole.find(variables())).isPresent();
   }
 
   @Test
@@ -137,7 +137,38 @@ class AwsCredentialChainTest {
             e -> assertThat(e.hint()).contains("instanceRole", "AWS_EC2_METADATA_DISABLED=false"));
 
     assertThat(requests).isEmpty();
-    assertThat(RoleEndpoint.findInstanceUrl(new AwsVariables("AWS", Map.of()))).isEmpty();
+    assertThat(AwsCredentialChain.findInstanceUrl(new AwsVariables("AWS", Map.of()))).isEmpty();
+  }
+
+  @Test
+  void shouldNotFallBackToTheInstanceServiceWithoutASession() {
+    status = 503;
+    assertThatThrownBy(this::accessKey).isInstanceOf(StoreUnreachableException.class);
+    status = 403;
+    assertThatThrownBy(this::accessKey)
+        .isInstanceOf(StoreRejectedException.class)
+        .hasMessageContainingAll("instance metadata service", "403");
+
+    assertThat(requests).containsOnly("PUT /latest/api/token");
+  }
+
+  @Test
+  void shouldReadTheVariablesOfAnotherPrefix() throws IOException {
+    environment.put("OLD_CONTAINER_CREDENTIALS_FULL_URI", url + "/v1/credentials");
+    environment.put("OLD_CONTAINER_AUTHORIZATION_TOKEN", "old");
+
+    assertThat(fetch(open("env:OLD")).accessKey()).isEqualTo("container old");
+  }
+
+  @Test
+  void shouldNameAMalformedProfileFileWithoutQuotingIt() throws IOException {
+    write(".aws/credentials", "[default]\nhidden\n");
+
+    assertThatThrownBy(this::accessKey)
+        .isInstanceOf(WeirException.class)
+        .hasMessageContainingAll(".aws/credentials", "line 2")
+        .hasMessageNotContaining("hidden");
+    assertThat(requests).isEmpty();
   }
 
   @Test
@@ -151,7 +182,9 @@ class AwsCredentialChainTest {
   @Test
   void shouldReadEachKindOfProfile() throws IOException {
     String document =
-        write("document", "{\"AccessKeyId\": \"process\", \"SecretAccessKey\": \"s\"}");
+        write(
+            "document",
+            "{\"Version\": 1, \"AccessKeyId\": \"process\", \"SecretAccessKey\": \"s\"}");
     environment.put(
         "AWS_CONFIG_FILE",
         write(
@@ -185,7 +218,7 @@ class AwsCredentialChainTest {
     assertThat(ofProfile("role").accessKey()).isEqualTo("web identity");
     assertThat(ofProfile("process").accessKey()).isEqualTo("process");
     assertThatThrownBy(() -> ofProfile("failing"))
-        .hasMessage("the credential_process of the AWS profile failing exited with status 3");
+        .hasMessage("the credential_process of the AWS profile failing returned no credentials");
     assertThatThrownBy(() -> ofProfile("chained")).hasMessageContaining("uses role_arn");
     assertThatThrownBy(() -> ofProfile("typo")).hasMessageStartingWith("AWS_PROFILE is 'typo'");
   }

@@ -57,7 +57,8 @@ class WebIdentityTest {
     token = Files.writeString(temp.resolve("token"), "first\n");
     WebIdentity identity = new WebIdentity("lake", token.toString(), url);
     bucket = TestingS3Server.configOf(url, "tables", "").withWebIdentity(identity);
-    credentials = new TemporaryCredentials(StsClient.of(identity, bucket)::assumeRole, () -> now);
+    StsEndpoint endpoint = new StsEndpoint(StsEndpoint.urlOf(identity, bucket), bucket.region());
+    credentials = new TemporaryCredentials(() -> endpoint.assumeRole(identity), () -> now);
   }
 
   @AfterEach
@@ -147,6 +148,13 @@ class WebIdentityTest {
   }
 
   @Test
+  void shouldReportAnUnreachableStsAsAnOutage() {
+    sts.stop(0);
+
+    assertThatThrownBy(this::accessKey).isInstanceOf(StoreUnreachableException.class);
+  }
+
+  @Test
   void shouldDeriveTheEndpointOnlyForAmazonS3() {
     assertThat(endpointFor("https://s3.eu-west-1.amazonaws.com", "eu-west-1"))
         .isEqualTo("https://sts.eu-west-1.amazonaws.com/");
@@ -178,7 +186,7 @@ class WebIdentityTest {
 
   /** Computes the endpoint without sending a request. */
   private static String endpointFor(String s3, String region) {
-    return StsClient.endpointOf(
+    return StsEndpoint.urlOf(
             new WebIdentity("lake", "token", null),
             StorageConfig.S3.of(s3, region, "tables", "", true, "env:TEST"))
         .toString();

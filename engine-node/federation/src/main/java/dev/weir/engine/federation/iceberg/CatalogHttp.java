@@ -3,7 +3,6 @@ package dev.weir.engine.federation.iceberg;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
@@ -12,47 +11,40 @@ import dev.weir.contracts.config.TrustedCertificates;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.http.BoundedHttpClient;
+import dev.weir.contracts.http.BufferedResponse;
 import dev.weir.engine.federation.CatalogSettings;
 import dev.weir.engine.federation.ConnectionCredentials;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ExternalDatabases;
-import dev.weir.storage.s3.AwsKey;
+import dev.weir.storage.StoreCredentials;
+import dev.weir.storage.s3.SigV4Signer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import okhttp3.FormBody;
+import okhttp3.HttpUrl;
+import okhttp3.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends authenticated requests to a connection's catalog. It follows no redirect, so credentials
  * reach only the configured URLs. Thread-safe.
  */
-final class CatalogHttp implements AutoCloseable {
+final class CatalogHttp {
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
   private static final int MESSAGE_LENGTH_MAX = 300;
   private static final int REQUEST_SECONDS_MAX = 30;
   private static final int DEFAULT_TOKEN_SECONDS = 3_600;
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /** The protocol uses 419 for an expired token. */
   private static final Set<Integer> UNAUTHENTICATED = Set.of(401, 419);
@@ -78,7 +70,7 @@ final class CatalogHttp implements AutoCloseable {
   private volatile @Nullable AccessToken token;
 
   // Guarded by this.
-  private @Nullable HttpClient client;
+  private @Nullable BoundedHttpClient client;
   private String trusted = "";
 
   CatalogHttp(ConnectionSettings settings, ExternalDatabases secrets) {
@@ -95,13 +87,14 @@ final class CatalogHttp implements AutoCloseable {
    */
   Response get(String path, Map<String, String> query, Map<String, String> headers) {
     ConnectionCredentials keys = secrets.credentials(settings);
-    URI uri =
-        URI.create(catalog.uri() + "/v1/" + path + (query.isEmpty() ? "" : "?" + form(query)));
-    Response response = send(authorized(uri, headers, keys), keys);
+    HttpUrl.Builder address = url(catalog.uri() + "/v1/" + path).newBuilder();
+    new TreeMap<>(query).forEach(address::addQueryParameter);
+    HttpUrl url = address.build();
+    Response response = send(authorized(url, headers, keys), keys);
     if (catalog.auth() == CatalogSettings.Auth.OAUTH2
         && UNAUTHENTICATED.contains(response.status())) {
       token = null;
-      response = send(authorized(uri, headers, keys), keys);
+      response = send(authorized(url, headers, keys), keys);
     }
     return response;
   }
@@ -148,7 +141,7 @@ final class CatalogHttp implements AutoCloseable {
         "Check the connection's catalog settings and the state of the server.");
   }
 
-  private HttpRequest authorized(URI uri, Map<String, String> headers, ConnectionCredentials keys) {
+  private Request authorized(HttpUrl url, Map<String, String> headers, ConnectionCredentials keys) {
     Map<String, String> authorization =
         switch (catalog.auth()) {
           case NONE -> Map.of();
@@ -156,9 +149,9 @@ final class CatalogHttp implements AutoCloseable {
           case OAUTH2 -> Map.of("Authorization", "Bearer " + accessToken(keys));
           case SIGV4 ->
               new SigV4Signer(catalog.signingName(), catalog.signingRegion())
-                  .sign(uri, keys, Instant.now());
+                  .signHeaders(url.uri(), accessKey(keys), Instant.now());
         };
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri).header("Accept", "application/json");
+    Request.Builder request = new Request.Builder().url(url).header("Accept", "application/json");
     headers.forEach(request::header);
     try {
       authorization.forEach(request::header);
@@ -168,6 +161,20 @@ final class CatalogHttp implements AutoCloseable {
     return request.build();
   }
 
+  private static StoreCredentials.AccessKey accessKey(ConnectionCredentials keys) {
+    return new StoreCredentials.AccessKey(
+        keys.require(CredentialKeys.ACCESS_KEY_ID),
+        keys.require(CredentialKeys.SECRET_ACCESS_KEY),
+        keys.find(CredentialKeys.SESSION_TOKEN).orElse(null));
+  }
+
+  private HttpUrl url(String text) {
+    if (HttpUrl.parse(text) instanceof HttpUrl url) {
+      return url;
+    }
+    throw unavailable("has an invalid URL");
+  }
+
   /** Uses the client credentials grant, and renews the token after half of its lifetime. */
   private String accessToken(ConnectionCredentials keys) {
     if (token instanceof AccessToken cached
@@ -175,18 +182,15 @@ final class CatalogHttp implements AutoCloseable {
         && Instant.now().isBefore(cached.renewAt())) {
       return cached.value();
     }
-    Map<String, String> fields = new HashMap<>();
-    fields.put("grant_type", "client_credentials");
-    fields.put("client_id", keys.require(CredentialKeys.CLIENT_ID));
-    fields.put("client_secret", keys.require(CredentialKeys.CLIENT_SECRET));
+    FormBody.Builder fields = new FormBody.Builder();
+    fields.add("grant_type", "client_credentials");
+    fields.add("client_id", keys.require(CredentialKeys.CLIENT_ID));
+    fields.add("client_secret", keys.require(CredentialKeys.CLIENT_SECRET));
     if (catalog.scope() != null) {
-      fields.put("scope", catalog.scope());
+      fields.add("scope", catalog.scope());
     }
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(catalog.tokenEndpoint()))
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form(fields)))
-            .build();
+    Request request =
+        new Request.Builder().url(url(catalog.tokenEndpoint())).post(fields.build()).build();
     JsonNode issued = require(send(request, keys), "requesting an access token");
     String value = issued.path("access_token").asText("");
     if (value.isEmpty()) {
@@ -200,14 +204,7 @@ final class CatalogHttp implements AutoCloseable {
     return value;
   }
 
-  private static String form(Map<String, String> fields) {
-    return new TreeMap<>(fields)
-        .entrySet().stream()
-            .map(field -> field.getKey() + '=' + AwsKey.encode(field.getValue()))
-            .collect(Collectors.joining("&"));
-  }
-
-  private Response send(HttpRequest request, ConnectionCredentials keys) {
+  private Response send(Request request, ConnectionCredentials keys) {
     try {
       return Failsafe.with(RETRY_OVERLOAD).get(() -> sendOnce(request, keys));
     } catch (FailsafeException interrupted) {
@@ -216,73 +213,39 @@ final class CatalogHttp implements AutoCloseable {
     }
   }
 
-  /** Waits on a future, because the client's own timeout does not cover the body. */
-  private Response sendOnce(HttpRequest request, ConnectionCredentials keys)
-      throws InterruptedException {
-    int seconds = Math.min(settings.timeoutSeconds(), REQUEST_SECONDS_MAX);
-    Future<HttpResponse<byte[]>> pending =
-        client(keys.find(CredentialKeys.CA).orElse(""))
-            .sendAsync(
-                request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX));
+  private Response sendOnce(Request request, ConnectionCredentials keys) throws IOException {
     try {
-      HttpResponse<byte[]> response = pending.get(seconds, TimeUnit.SECONDS);
-      return new Response(response.statusCode(), parse(response.body()));
-    } catch (TimeoutException late) {
-      throw unavailable("did not respond within " + seconds + " s");
-    } catch (ExecutionException failure) {
-      throw unavailable(
-          "is unreachable: "
-              + keys.redact(
-                  Objects.requireNonNullElse(failure.getCause().getMessage(), "cannot connect")));
-    } finally {
-      pending.cancel(true);
+      BufferedResponse response = client(keys.find(CredentialKeys.CA).orElse("")).send(request);
+      return new Response(response.status(), response.json());
+    } catch (IOException failure) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw failure;
+      }
+      throw unavailable("is unreachable: " + BoundedHttpClient.describe(failure));
     }
   }
 
-  private static JsonNode parse(byte[] body) {
-    try {
-      return JsonMappers.LENIENT.readTree(body);
-    } catch (IOException mayQuoteSecret) {
-      return MissingNode.getInstance();
-    }
-  }
-
-  /** A replaced client finishes its requests, and stops when it is garbage collected. */
-  private synchronized HttpClient client(String certificates) {
+  /** The client is cached, because connections are reused only with the same TLS context. */
+  private synchronized BoundedHttpClient client(String certificates) {
     if (client == null || !trusted.equals(certificates)) {
-      HttpClient.Builder builder =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(CONNECT_TIMEOUT);
-      client =
-          (certificates.isEmpty() ? builder : builder.sslContext(trusting(certificates))).build();
+      Duration timeout =
+          Duration.ofSeconds(Math.min(settings.timeoutSeconds(), REQUEST_SECONDS_MAX));
+      BoundedHttpClient plain = new BoundedHttpClient(timeout, RESPONSE_BYTES_MAX);
+      client = certificates.isEmpty() ? plain : plain.trusting(parse(certificates));
       trusted = certificates;
     }
     return client;
   }
 
-  private SSLContext trusting(String certificates) {
+  private TrustManagerFactory parse(String certificates) {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          null,
-          TrustedCertificates.parse(new ByteArrayInputStream(certificates.getBytes(UTF_8)))
-              .getTrustManagers(),
-          null);
-      return context;
+      return TrustedCertificates.parse(new ByteArrayInputStream(certificates.getBytes(UTF_8)));
     } catch (IOException | GeneralSecurityException failure) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
           "ca.crt of the connection " + settings.name() + " contains no readable certificates",
           "Provide the catalog's CA certificate in PEM format.",
           failure);
-    }
-  }
-
-  @Override
-  public synchronized void close() {
-    if (client != null) {
-      client.shutdownNow();
     }
   }
 }

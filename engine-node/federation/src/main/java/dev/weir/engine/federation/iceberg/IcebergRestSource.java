@@ -266,6 +266,5 @@ public final class IcebergRestSource implements ForeignSource {
   @Override
   public void close() {
     clients.invalidateAll();
-    http.close();
   }
 }

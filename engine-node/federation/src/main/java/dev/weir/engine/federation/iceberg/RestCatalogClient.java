@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
 import dev.weir.engine.federation.iceberg.CatalogHttp.Response;
-import dev.weir.storage.s3.AwsKey;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.iceberg.rest.RESTUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,12 +82,15 @@ final class RestCatalogClient {
   }
 
   private String pathOf(TableName table) {
-    return routing().prefix() + tablesPath(table.schema()) + '/' + AwsKey.encode(table.table());
+    return routing().prefix()
+        + tablesPath(table.schema())
+        + '/'
+        + RESTUtil.encodePathSegment(table.table());
   }
 
   private String tablesPath(String schema) {
     return "namespaces/"
-        + AwsKey.encode(schema.replace(LEVEL_SEPARATOR, routing().separator()))
+        + RESTUtil.encodePathSegment(schema.replace(LEVEL_SEPARATOR, routing().separator()))
         + "/tables";
   }
 

@@ -7,7 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.stream.source.KafkaSettings;
 import dev.weir.engine.stream.source.KafkaSettings.SaslMechanism;
 import dev.weir.engine.stream.source.SourceContext;
-import dev.weir.storage.s3.AwsKey;
+import dev.weir.storage.StoreCredentials.AccessKey;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -82,7 +82,7 @@ final class ConsumerSettings {
           clock);
     }
     String region = kafka.effectiveAwsRegion();
-    Supplier<AwsKey> keys =
+    Supplier<AccessKey> keys =
         secret == null
             ? MskIssuer.processKeys(System.getenv(), region)
             : MskIssuer.secretKeys(context, secret);

@@ -2,27 +2,21 @@ package dev.weir.engine.stream.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.TrustedCertificates;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.http.BoundedHttpClient;
+import dev.weir.contracts.http.BufferedResponse;
 import dev.weir.engine.federation.ExternalDatabases;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
-import okhttp3.OkHttpClient;
 import okhttp3.Request;
-import okhttp3.Response;
 
 /**
  * An HTTP service that a Kafka Stream depends on. Blocked addresses are refused, redirects are not
@@ -31,12 +25,13 @@ import okhttp3.Response;
 final class JsonEndpoint {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
-  private static final OkHttpClient SHARED =
-      new OkHttpClient.Builder().followRedirects(false).callTimeout(TIMEOUT).build();
+  private static final BoundedHttpClient GUARDED =
+      new BoundedHttpClient(TIMEOUT, RESPONSE_BYTES_MAX)
+          .resolvingWith(host -> List.of(ExternalDatabases.resolveAllowed(host)));
 
   private final String name;
   private final String hint;
-  private final OkHttpClient client;
+  private final BoundedHttpClient client;
 
   /**
    * @param name the service in messages, such as {@code the schema registry}
@@ -45,20 +40,13 @@ final class JsonEndpoint {
   JsonEndpoint(String name, String hint, Optional<String> trusted) {
     this.name = name;
     this.hint = hint;
-    OkHttpClient.Builder builder =
-        SHARED.newBuilder().dns(host -> List.of(ExternalDatabases.resolveAllowed(host)));
-    trusted.ifPresent(pem -> trust(builder, pem));
-    client = builder.build();
+    this.client = trusted.map(this::trusting).orElse(GUARDED);
   }
 
-  private void trust(OkHttpClient.Builder builder, String pem) {
+  private BoundedHttpClient trusting(String pem) {
     try {
-      TrustManager[] trust =
-          TrustedCertificates.parse(new ByteArrayInputStream(pem.getBytes(UTF_8)))
-              .getTrustManagers();
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust, null);
-      builder.sslSocketFactory(tls.getSocketFactory(), (X509TrustManager) trust[0]);
+      return GUARDED.trusting(
+          TrustedCertificates.parse(new ByteArrayInputStream(pem.getBytes(UTF_8))));
     } catch (IOException | GeneralSecurityException e) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
@@ -75,42 +63,34 @@ final class JsonEndpoint {
    */
   JsonNode call(Request request, String wanted, String required) {
     String failed = "cannot get %s from %s at %s: ".formatted(wanted, name, request.url().host());
+    BufferedResponse response;
     try {
-      // OkHttp does not pass an IP address to its resolver.
-      var unused = ExternalDatabases.resolveAllowed(request.url().host());
-      try (Response response = client.newCall(request).execute()) {
-        if (!response.isSuccessful()) {
-          throw new WeirException(
-              code(response.code()), failed + "status " + response.code(), hint);
-        }
-        JsonNode body = JsonMappers.STRICT.readTree(response.peekBody(RESPONSE_BYTES_MAX).bytes());
-        if (!body.path(required).isTextual()) {
-          throw new WeirException(
-              ErrorCode.UNAVAILABLE, failed + "the response has no " + required, hint);
-        }
-        return body;
-      }
+      response = client.send(request);
     } catch (IOException e) {
-      String cause =
-          switch (e) {
-            case JsonProcessingException _ ->
-                "the response is not JSON of at most " + (RESPONSE_BYTES_MAX >> 20) + " MiB";
-            case SSLException _ ->
-                "the TLS handshake failed; a private CA needs ca.crt in the secret";
-            case UnknownHostException _ -> "the host is unknown";
-            default -> "it does not respond";
-          };
-      throw new WeirException(ErrorCode.UNAVAILABLE, failed + cause, hint);
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          failed
+              + BoundedHttpClient.describe(e)
+              + (e instanceof SSLException ? "; a private CA needs ca.crt in the secret" : ""),
+          hint);
     }
+    if (!response.isSuccessful()) {
+      throw new WeirException(code(response), failed + "status " + response.status(), hint);
+    }
+    JsonNode body = response.json();
+    if (!body.path(required).isTextual()) {
+      String problem = body.isMissingNode() ? "is not JSON" : "has no " + required;
+      throw new WeirException(ErrorCode.UNAVAILABLE, failed + "the response " + problem, hint);
+    }
+    return body;
   }
 
-  private static ErrorCode code(int status) {
-    return switch (status) {
+  private static ErrorCode code(BufferedResponse response) {
+    return switch (response.status()) {
       case 401 -> ErrorCode.UNAUTHENTICATED;
       case 403 -> ErrorCode.PERMISSION_DENIED;
       case 404 -> ErrorCode.RESOURCE_NOT_FOUND;
-      case 408, 429 -> ErrorCode.UNAVAILABLE;
-      default -> status >= 500 ? ErrorCode.UNAVAILABLE : ErrorCode.INVALID_RESOURCE;
+      default -> response.isTransient() ? ErrorCode.UNAVAILABLE : ErrorCode.INVALID_RESOURCE;
     };
   }
 }

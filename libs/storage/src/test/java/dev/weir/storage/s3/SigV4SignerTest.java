@@ -1,8 +1,8 @@
-package dev.weir.engine.federation.iceberg;
+package dev.weir.storage.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.federation.ConnectionCredentials;
+import dev.weir.storage.StoreCredentials.AccessKey;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
@@ -11,17 +11,15 @@ import org.junit.jupiter.api.Test;
 class SigV4SignerTest {
   /** The expected signature was computed with botocore's SigV4Auth. */
   @Test
-  void shouldSignLikeTheAwsSdk() {
-    var keys =
-        new ConnectionCredentials(
-            "c", Map.of("accessKey", "id", "secretKey", "secret", "sessionToken", "session"));
+  void shouldSignLikeBotocore() {
+    AccessKey key = new AccessKey("id", "secret", "session");
     URI uri =
         URI.create(
             "https://catalog.example.com:443/iceberg/v1/arn%3Aaws%2Fb/namespaces/a%1Fb%20c/tables?pageToken=x%2By%3D&snapshots=refs");
 
     Map<String, String> headers =
         new SigV4Signer("s3tables", "eu-west-1")
-            .sign(uri, keys, Instant.parse("2026-01-02T03:04:05Z"));
+            .signHeaders(uri, key, Instant.parse("2026-01-02T03:04:05Z"));
 
     assertThat(headers.get("Authorization"))
         .isEqualTo(
