@@ -41,7 +41,7 @@ class NodeSlotsPropertyTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldAssignDistinctSlotsInAnyJoinOrder(
       @ForAll @Size(min = 1, max = 8) List<@IntRange(max = 5) Integer> slotsBefore) {
     List<ComputeNodeRecord> nodes = new ArrayList<>();
@@ -56,7 +56,7 @@ class NodeSlotsPropertyTest {
     assertThat(slots(nodes)).doesNotHaveDuplicates().allMatch(slot -> slot > 0);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldGiveADeadNodesSlotToItsReplacementAndMoveNoOthers(
       @ForAll @IntRange(min = 1, max = 8) int count,
       @ForAll @IntRange(max = 7) int number,

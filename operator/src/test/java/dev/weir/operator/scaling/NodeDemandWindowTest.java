@@ -22,7 +22,7 @@ class NodeDemandWindowTest {
     assertThat(history.peak(15)).isEqualTo(3);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldReturnTheMaximumOfTheWindow(
       @ForAll @Size(min = 1, max = 60) List<@IntRange(max = 9) Integer> needs) {
     NodeDemandWindow watched = new NodeDemandWindow(Duration.ofNanos(10));

@@ -119,7 +119,7 @@ class ScalingRuleTest {
     assertThat(ScalingRule.decide(two, 2, idle(Duration.ofHours(1)), 0).nodes()).isEqualTo(2);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldStayWithinBoundsAndNeverRemoveANeededNode(
       @ForAll @IntRange(max = 40) int queued,
       @ForAll @IntRange(max = 40) int running,

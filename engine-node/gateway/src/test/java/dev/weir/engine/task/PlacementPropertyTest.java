@@ -34,7 +34,7 @@ class PlacementPropertyTest {
     assertThat(Placement.choose("key", Map.of())).isEmpty();
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldChooseIndependentlyOfNodeOrder(
       @ForAll @StringLength(max = 40) String key,
       @ForAll @Size(min = 1, max = 8) Set<String> nodes) {
@@ -46,7 +46,7 @@ class PlacementPropertyTest {
     assertThat(nodes).contains(Placement.choose(key, one).orElseThrow());
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldMoveOnlyKeysOfRemovedNode(
       @ForAll @StringLength(max = 40) String key,
       @ForAll @Size(min = 2, max = 8) Set<String> nodes,
@@ -63,7 +63,7 @@ class PlacementPropertyTest {
     }
   }
 
-  @Property(tries = 50)
+  @Property(seed = "1", tries = 50)
   void shouldMoveAtMostFairShareToNewNode(@ForAll @IntRange(min = 1, max = 10) int nodes) {
     int keys = 2_000;
     int moved = 0;
@@ -79,7 +79,7 @@ class PlacementPropertyTest {
     assertThat(moved / (double) keys).isBetween(share * 0.7, share * 1.3);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldChoosePreviousOwnerAsPeerAfterNodeJoins(
       @ForAll @StringLength(max = 40) String key, @ForAll @IntRange(min = 1, max = 8) int nodes) {
     String before = Placement.choose(key, idle(names("node-", nodes))).orElseThrow();
@@ -114,7 +114,7 @@ class PlacementPropertyTest {
             Map.entry("seat 3", now), Map.entry("seat 2", other), Map.entry("c:0", sameSlot));
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldBoundLoadPerNode(
       @ForAll @IntRange(min = 1, max = 10) int nodes,
       @ForAll @Size(min = 1, max = 100) List<@IntRange(max = 3) Integer> keys) {
@@ -130,7 +130,7 @@ class PlacementPropertyTest {
     assertThat(running.values().stream().mapToInt(Integer::intValue).sum()).isEqualTo(total);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldAlwaysChooseNodeUnderUnevenLoad(
       @ForAll @Size(min = 1, max = 8) List<@IntRange(max = 50) Integer> loads) {
     Map<String, Integer> running = new LinkedHashMap<>();

@@ -60,7 +60,7 @@ class FolderObjectStorePropertyTest {
         });
   }
 
-  @Property(tries = 60)
+  @Property(seed = "1", tries = 60)
   void shouldListAsASortedSetWould(
       @ForAll("keys") @Size(max = 20) Set<String> keys,
       @ForAll("parts") String prefix,
@@ -92,7 +92,7 @@ class FolderObjectStorePropertyTest {
                 .toList());
   }
 
-  @Property(tries = 100)
+  @Property(seed = "1", tries = 100)
   void shouldReadAnyRange(
       @ForAll @Size(max = 300) byte[] content,
       @ForAll @IntRange(max = 320) int offset,

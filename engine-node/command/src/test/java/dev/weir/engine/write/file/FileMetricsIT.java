@@ -175,7 +175,7 @@ class FileMetricsIT {
     FileTrees.delete(folder);
   }
 
-  @Property(tries = 25)
+  @Property(seed = "1", tries = 25)
   void shouldEqualFullScan(@ForAll long seed) throws Exception {
     Random random = new Random(seed);
     TableLayout layout =
@@ -324,7 +324,7 @@ class FileMetricsIT {
         new QueryContext("q", request, now, now.plusSeconds(60)), (rows, bytes, percent) -> {});
   }
 
-  @Property(tries = 30)
+  @Property(seed = "1", tries = 30)
   void shouldParseTimestampsLikeDuckDb(@ForAll long seed) throws Exception {
     Random random = new Random(seed);
     StringBuilder sql = new StringBuilder("SELECT * FROM (VALUES ");

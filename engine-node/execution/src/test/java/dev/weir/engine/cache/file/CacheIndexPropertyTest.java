@@ -59,7 +59,7 @@ class CacheIndexPropertyTest {
         .ofMaxSize(60);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldNeverEvictPartsInUseOrExceedTheLimit(@ForAll("steps") List<Step> steps) {
     CacheIndex index = new CacheIndex(BYTES_MAX);
     List<List<Entry>> users = new ArrayList<>();

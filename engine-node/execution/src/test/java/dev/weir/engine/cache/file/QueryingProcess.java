@@ -87,7 +87,7 @@ final class QueryingProcess {
     QueryingProcess process =
         new QueryingProcess(cache, (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:"));
     for (int asker = 0; asker < ASKERS; asker++) {
-      Random random = new Random();
+      Random random = new Random(asker);
       Thread.ofPlatform().start(() -> process.queryForever(arguments, random));
     }
   }

@@ -32,7 +32,7 @@ class RequestPropertyTest {
         .ofMaxSize(30);
   }
 
-  @Property
+  @Property(seed = "1")
   void shouldRequestEachByteOnceWithLittleOverhead(@ForAll("pieces") List<Piece> pieces) {
     List<List<ByteRange>> ranges =
         List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
