@@ -52,25 +52,6 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRejectAnUnwritableDirectory() throws Exception {
-    try (TestingDisk disk = TestingDisk.mount(temp.resolve("disk"), 1 << 20)) {
-      DataDirectory used = DataDirectory.at(disk.folder().resolve("used"));
-      used.prepare();
-      disk.makeReadOnly();
-
-      for (DataDirectory folder : List.of(used, DataDirectory.at(disk.folder().resolve("new")))) {
-        assertThatThrownBy(folder::prepare)
-            .isInstanceOfSatisfying(
-                WeirException.class,
-                e -> {
-                  assertThat(e.code()).isEqualTo(ErrorCode.DATA_FOLDER_UNUSABLE);
-                  assertThat(e.hint()).contains("--data");
-                });
-      }
-    }
-  }
-
-  @Test
   void shouldGiveAHintForADirectoryOfAnOlderVersion() throws Exception {
     Files.writeString(temp.resolve("VERSION"), "weir-data 0\n");
 

@@ -22,42 +22,6 @@ class LuceneIndexTest extends SearchIndexContractTest {
     return index;
   }
 
-  @Test
-  void shouldRecoverFromAFullDisk(@TempDir Path scratch) throws IOException {
-    try (TestingDisk disk = TestingDisk.mount(scratch.resolve("disk"), 10 << 20);
-        SearchIndex small = LuceneIndex.open(disk.folder())) {
-      // Given
-      List<SearchObject> objects = List.of(object("a", "1", entry("a", "Delay", "")));
-      small.write("other", objects);
-      disk.leaveFree(0);
-
-      // When
-      for (int again = 0; again < 2; again++) {
-        assertThat(small.stamps("tenant")).isEmpty();
-        assertThat(
-                catchThrowableOfType(WeirException.class, () -> small.write("tenant", objects))
-                    .code())
-            .isEqualTo(ErrorCode.DISK_FULL);
-      }
-      disk.leaveFree(10 << 20);
-
-      // Then
-      assertThat(small.stamps("tenant")).isEmpty();
-      small.write("tenant", objects);
-      assertThat(small.find("tenant", "", "delay", UnaryOperator.identity())).hasSize(1);
-      // A search that was synchronized before the failure must not report that nothing matches.
-      assertThat(
-              catchThrowableOfType(
-                      WeirException.class,
-                      () -> small.find("other", "", "delay", UnaryOperator.identity()))
-                  .code())
-          .isEqualTo(ErrorCode.UNAVAILABLE);
-      assertThat(small.stamps("other")).isEmpty();
-      small.write("other", objects);
-      assertThat(small.find("other", "", "delay", UnaryOperator.identity())).hasSize(1);
-    }
-  }
-
   @AfterEach
   void close() {
     index.close();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests the local store on a real 256 KiB disk that fills up. Skipped if a disk cannot be mounted.
  */
-class FullDiskTest {
+class FolderFullDiskIT {
   private static final int DISK_BYTES = 256 * 1024;
 
   @TempDir Path scratch;
