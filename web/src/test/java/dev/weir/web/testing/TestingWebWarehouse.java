@@ -1,5 +1,9 @@
 package dev.weir.web.testing;
 
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import dev.weir.contracts.testing.SharedServer;
 import dev.weir.contracts.cache.MemoryCacheBackend;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.DatabaseConfig;
@@ -57,6 +61,15 @@ public final class TestingWebWarehouse implements AutoCloseable {
               Types.NestedField.optional(4, "day", Types.DateType.get())),
           Set.of(1));
 
+  /** The file of an empty metadata DB. The migrations take longer than most tests. */
+  private static final SharedServer<Path> MIGRATED =
+      new SharedServer<>(
+          directory -> {
+            MetadataDatabase.open(DatabaseConfig.onDisk(directory)).close();
+            return directory.resolve("web.mv.db");
+          },
+          _ -> {});
+
   private final InMemoryCatalog catalog = new InMemoryCatalog();
   private final List<WebNode.Ports> opened = new CopyOnWriteArrayList<>();
   private final TestingWebMeta meta = new TestingWebMeta();
@@ -100,7 +113,7 @@ public final class TestingWebWarehouse implements AutoCloseable {
    * with this warehouse.
    */
   public WebNode.Ports ports(Path folder) {
-    MetadataDatabase database = MetadataDatabase.open(DatabaseConfig.onDisk(folder));
+    MetadataDatabase database = openDatabase(folder);
     WebNode.Ports ports =
         new WebNode.Ports(
             gateway,
@@ -117,6 +130,18 @@ public final class TestingWebWarehouse implements AutoCloseable {
                 new CollectorRegistry()));
     opened.add(ports);
     return ports;
+  }
+
+  private static MetadataDatabase openDatabase(Path folder) {
+    try {
+      Path file = Files.createDirectories(folder).resolve(MIGRATED.get().getFileName());
+      if (!Files.exists(file)) {
+        Files.copy(MIGRATED.get(), file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return MetadataDatabase.open(DatabaseConfig.onDisk(folder));
   }
 
   public Caller ada() {
