@@ -1,5 +1,6 @@
 package dev.weir.server.app;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.client.testing.TestingApi;
@@ -93,8 +94,16 @@ class EveryStatementIT {
         : Stream.of(type);
   }
 
+  @Tag("long")
   @ParameterizedTest
-  @CsvSource({"rest,false", "rest,true", "flight,false", "flight,true", "pg,false", "pg,true"})
+  @CsvSource({"rest,false", "flight,true", "pg,true"})
+  void shouldFollowTheRulesInTheOtherCombinations(String protocol, boolean inTransaction)
+      throws Exception {
+    shouldFollowTheRulesOfEveryStatement(protocol, inTransaction);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rest,true", "flight,false", "pg,false"})
   void shouldFollowTheRulesOfEveryStatement(String protocol, boolean inTransaction)
       throws Exception {
     Path secret = Files.createDirectories(node.folder().root().resolve("secrets/statements"));

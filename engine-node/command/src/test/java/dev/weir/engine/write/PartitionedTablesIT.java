@@ -1,5 +1,9 @@
 package dev.weir.engine.write;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
@@ -96,34 +100,47 @@ class PartitionedTablesIT {
     assertThat(files("resorted")).extracting(task -> task.file().sortOrderId()).containsExactly(0);
   }
 
+  static Stream<String> partitionings() {
+    return Stream.of("s", "bool", "d", "truncate(2, s)", "bucket(4, s)", "n", "truncate(10, n)", "bucket(3, n)", "truncate(50, m)", "year(d)", "month(d)", "day(d)", "bucket(3, d)", "year(t)", "month(t)", "day(t)", "hour(t)", "bucket(3, t)", "day(z)", "hour(z)", "truncate(1, x)", "bucket(2, n), day(t), bool");
+  }
+
   @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      value = {
-        "s",
-        "bool",
-        "d",
-        "truncate(2, s)",
-        "bucket(4, s)",
-        "n",
-        "truncate(10, n)",
-        "bucket(3, n)",
-        "truncate(50, m)",
-        "year(d)",
-        "month(d)",
-        "day(d)",
-        "bucket(3, d)",
-        "year(t)",
-        "month(t)",
-        "day(t)",
-        "hour(t)",
-        "bucket(3, t)",
-        "day(z)",
-        "hour(z)",
-        "truncate(1, x)",
-        "bucket(2, n), day(t), bool"
-      })
+  @MethodSource("partitionings")
   void shouldPutEachRowInItsPartition(String partitioning) throws Exception {
+    createEvery(partitioning);
+
+    assertThat(partitions("every")).hasSizeGreaterThan(1);
+    assertEachRowIsInItsPartition();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"s", "truncate(50, m)", "truncate(1, x)", "day(z)", "bucket(2, n), day(t), bool"})
+  void shouldPartitionChangedAndCompactedRows(String partitioning) throws Exception {
+    createEvery(partitioning);
+
+    db.run("UPDATE every SET n = -n, t = t + INTERVAL 3 DAY WHERE id % 2 = 0");
+    db.run("DELETE FROM every WHERE id > 36");
+
+    assertThat(partitions("every")).hasSizeGreaterThan(1);
+    assertEachRowIsInItsPartition();
+    String response = "SELECT count(*), sum(id), sum(n), min(s), max(t) FROM every";
+    List<String> before = db.rows(response);
+    int partitions = partitions("every").size();
+    db.run("OPTIMIZE every");
+    assertThat(files("every")).hasSize(partitions);
+    assertEachRowIsInItsPartition();
+    assertThat(db.rows(response)).isEqualTo(before);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("partitionings")
+  void shouldPartitionChangedAndCompactedRowsByEveryTransform(String partitioning) throws Exception {
+    shouldPartitionChangedAndCompactedRows(partitioning);
+  }
+
+  private void createEvery(String partitioning) throws Exception {
     db.run(
         "CREATE OR REPLACE TABLE every (id INTEGER PRIMARY KEY, n BIGINT, s VARCHAR, m DECIMAL(9,"
             + " 2), d DATE, t TIMESTAMP, z TIMESTAMPTZ, x BLOB, bool BOOLEAN) PARTITION BY ("
@@ -138,18 +155,6 @@ class PartitionedTablesIT {
     db.run("INSERT INTO every " + rows);
     assertThat(db.rows("SELECT count(*) FROM (FROM every EXCEPT (" + rows + "))"))
         .containsExactly("0");
-    db.run("UPDATE every SET n = -n, t = t + INTERVAL 3 DAY WHERE id % 2 = 0");
-    db.run("DELETE FROM every WHERE id > 36");
-
-    assertThat(partitions("every")).hasSizeGreaterThan(1);
-    assertEachRowIsInItsPartition();
-    String response = "SELECT count(*), sum(id), sum(n), min(s), max(t) FROM every";
-    List<String> before = db.rows(response);
-    int partitions = partitions("every").size();
-    db.run("OPTIMIZE every");
-    assertThat(files("every")).hasSize(partitions);
-    assertEachRowIsInItsPartition();
-    assertThat(db.rows(response)).isEqualTo(before);
   }
 
   /** Verifies the partitions with Iceberg's own value parser and transforms. */
