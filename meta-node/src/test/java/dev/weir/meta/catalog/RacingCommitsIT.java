@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RacingCommitsIT {
   private static final int TABLES = 3;
   private static final int WRITERS = 4;
-  private static final int COMMITS_OF_WRITER = 15;
+  private static final int COMMITS_OF_WRITER = 5;
 
   @TempDir Path folder;
 

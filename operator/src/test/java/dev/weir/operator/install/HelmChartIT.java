@@ -63,8 +63,9 @@ class HelmChartIT {
     helm = Helm.in(folder);
   }
 
+  /** Omits the CRDs unless the values enable them, because parsing them is slow. */
   private static List<HasMetadata> render(String... values) throws IOException {
-    String[] always = {Helm.chart(), "--namespace=weir-system"};
+    String[] always = {Helm.chart(), "--namespace=weir-system", "--set=crds.install=false"};
     return helm.render(
         Stream.concat(Stream.of(always), Arrays.stream(values)).toArray(String[]::new));
   }
@@ -183,7 +184,7 @@ class HelmChartIT {
 
   @Test
   void shouldInstallAndRetainTheCrds() throws IOException {
-    List<CustomResourceDefinition> rendered = only(CustomResourceDefinition.class, render());
+    List<CustomResourceDefinition> rendered = only(CustomResourceDefinition.class, helm.render(Helm.chart()));
 
     assertThat(rendered).hasSize(Kind.values().length);
     for (CustomResourceDefinition crd : rendered) {
@@ -229,7 +230,7 @@ class HelmChartIT {
   @Test
   void shouldLabelAndAnnotateEveryObjectWithoutChangingASelector() throws IOException {
     String values =
-        "--set=replicas=2,commonLabels.team=data,commonAnnotations.owner=ada,"
+        "--set=crds.install=true,replicas=2,commonLabels.team=data,commonAnnotations.owner=ada,"
             + "podLabels.tier=control,serviceAccount.annotations.identity=weir";
 
     List<HasMetadata> all =

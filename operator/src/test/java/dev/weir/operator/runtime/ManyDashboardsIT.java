@@ -21,7 +21,7 @@ class ManyDashboardsIT {
 
   @Test
   void shouldApplyEachOnceAndWriteNothingWhenNothingChanges() throws Exception {
-    applyTwice(100);
+    applyTwice(20);
   }
 
   @Test

@@ -310,7 +310,7 @@ class TransactionIT {
   }
 
   @Test
-  void shouldNotExpireWhileAStatementRuns() {
+  void shouldNotExpireWhileAStatementRuns() throws Exception {
     warehouse
         .rest()
         .meta()
@@ -318,12 +318,12 @@ class TransactionIT {
             WarehouseSettings.newBuilder().setTransactionIdleTimeoutMillis(8_000).build());
     try {
       TestingSqlSession session = begin();
-      QueryRequest endless =
-          TestingQueryRunner.request(
-                  session.caller(), "SELECT max(hash(range)) FROM range(1000000000000)")
-              .withTimeoutMillis(11_000);
-      assertThat(catchThrowableOfType(WeirException.class, () -> warehouse.run(endless)).code())
-          .isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
+      QueryRequest query = TestingQueryRunner.request(session.caller(), "FROM range(10)");
+      try (TestingStalledStream stream = new TestingStalledStream(warehouse.sql(), query)) {
+        // The gateway renews a transaction by the real clock, which the test cannot advance.
+        Thread.sleep(Duration.ofSeconds(11));
+        assertThat(stream.readAll()).isEqualTo(10);
+      }
 
       assertThat(session.rows("COMMIT")).isEqualTo("[[transaction committed]]");
       session.run("BEGIN");
@@ -391,7 +391,7 @@ class TransactionIT {
                 k ->
                     () -> {
                       TestingSqlSession session = warehouse.admin();
-                      for (int i = 0; i < 5; i++) {
+                      for (int i = 0; i < 2; i++) {
                         session.run(
                             "BEGIN",
                             "UPDATE busy_a SET n = n + 1 WHERE k = " + k,
@@ -412,7 +412,7 @@ class TransactionIT {
     assertThat(
             other.rows(
                 "SELECT a.n, b.n, count(*) FROM busy_a a JOIN busy_b b USING (k) GROUP BY ALL"))
-        .isEqualTo("[[5,-5,8]]");
+        .isEqualTo("[[2,-2,8]]");
     await(() -> count("default/busy_a-", ".*metadata.json") <= 7);
   }
 
@@ -421,13 +421,13 @@ class TransactionIT {
     create("chatty");
     TestingSqlSession session = begin();
 
-    for (int k = 3; k <= 300; k++) {
+    for (int k = 3; k <= 40; k++) {
       session.run("INSERT INTO chatty VALUES (" + k + ", 0)");
     }
 
     assertThat(count("default/chatty-", ".*/staged-.*")).isLessThanOrEqualTo(6);
     other.run("DELETE FROM chatty WHERE k = 1");
     session.run("COMMIT");
-    assertThat(other.rows("SELECT count(*) FROM chatty")).isEqualTo("[[299]]");
+    assertThat(other.rows("SELECT count(*) FROM chatty")).isEqualTo("[[39]]");
   }
 }

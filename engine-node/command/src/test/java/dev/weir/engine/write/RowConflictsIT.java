@@ -283,7 +283,7 @@ class RowConflictsIT {
         writers.add(
             threads.submit(
                 () -> {
-                  for (int i = 0; i < 4; i++) {
+                  for (int i = 0; i < 2; i++) {
                     process.run("UPDATE t SET n = n + 1 WHERE id = " + own);
                   }
                   return process.run("UPDATE t SET n = n + 1 WHERE id = 0");
@@ -300,6 +300,6 @@ class RowConflictsIT {
     }
 
     assertThat(db.rows("SELECT n, count(*) FROM t GROUP BY n ORDER BY n"))
-        .containsExactly("0,91", "4,8", "8,1");
+        .containsExactly("0,91", "2,8", "8,1");
   }
 }

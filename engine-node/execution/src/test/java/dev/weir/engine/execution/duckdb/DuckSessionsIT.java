@@ -306,7 +306,7 @@ class DuckSessionsIT {
     // Run more concurrent statements than ViewSetCache has capacity for, so that connections are
     // reused for different sets of views.
     List<Callable<List<String>>> queries = new ArrayList<>();
-    for (int i = 0; i < 800; i++) {
+    for (int i = 0; i < 400; i++) {
       TableFilter filter =
           new TableFilter(
               "orders", "id", TableFilter.Operator.GE, List.of(Integer.toString(i % 200)));

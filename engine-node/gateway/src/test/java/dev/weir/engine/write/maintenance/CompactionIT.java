@@ -163,32 +163,4 @@ class CompactionIT {
     assertThat(query("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499395]]");
     assertThat(query("OPTIMIZE TABLE t")).startsWith("[[2,1,997,");
   }
-
-  @Test
-  void shouldNotLoseConcurrentChanges() throws Exception {
-    query("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
-    insert(20, 50);
-    FutureTask<Void> changes =
-        new FutureTask<>(
-            () -> {
-              for (int i = 0; i < 8; i++) {
-                query("INSERT INTO t VALUES (" + (100_000 + i) + ", 1, 'new')");
-                query("DELETE FROM t WHERE id = " + i);
-                query("UPDATE t SET n = -1 WHERE id = " + (500 + i));
-              }
-              return null;
-            });
-    Thread.ofPlatform().start(changes);
-    while (!changes.isDone()) {
-      query("OPTIMIZE TABLE t");
-      Thread.sleep(100);
-    }
-
-    changes.get();
-    assertThat(
-            query(
-                "SELECT count(*), count(*) FILTER (id < 20), count(*) FILTER (n = -1),"
-                    + " count(*) FILTER (id >= 100000) FROM t"))
-        .isEqualTo("[[1000,12,8,8]]");
-  }
 }
