@@ -112,7 +112,16 @@ class WarehouseIT {
           assertThat(ready.observedGeneration())
               .isEqualTo(read(namespace, name).getMetadata().getGeneration());
         });
-    awaitQuiet(namespace);
+  }
+
+  /** Waits until each StatefulSet of the Warehouse {@code local} has a pod, and thus its claims. */
+  private static void awaitPods(String namespace) throws Exception {
+    awaitReconciled(namespace, "local");
+    Eventually.holds(
+        () ->
+            assertThat(client.apps().statefulSets().inNamespace(namespace).list().getItems())
+                .isNotEmpty()
+                .allSatisfy(set -> assertThat(set.getStatus().getReplicas()).isPositive()));
   }
 
   /** Waits until the Kubernetes controllers have finished their own writes. */
@@ -138,6 +147,7 @@ class WarehouseIT {
     try (RunningOperator running = operator(namespace)) {
       Warehouse warehouse = create(golden, namespace);
       awaitReconciled(namespace, warehouse.getMetadata().getName());
+      awaitQuiet(namespace);
 
       // Then
       List<HasMetadata> desired = GoldenState.initialObjects(golden, warehouse);
@@ -167,6 +177,7 @@ class WarehouseIT {
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
       awaitReconciled(namespace, "local");
+      awaitQuiet(namespace);
       before = versions(namespace);
       status = read(namespace, "local").getMetadata().getResourceVersion();
       double reconciles = running.succeeded("Warehouse");
@@ -204,7 +215,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("drift");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       String token = secret(namespace, "local-admin").require().getData().get("token");
 
       client.apps().deployments().inNamespace(namespace).withName("local-web").scale(3);
@@ -236,7 +247,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("paused");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       annotate(namespace, "\"true\"");
       Eventually.holds(
           () ->
@@ -402,6 +413,7 @@ class WarehouseIT {
     try (RunningOperator running = operator(namespace)) {
       create("managed", namespace);
       awaitReconciled(namespace, "team");
+      awaitQuiet(namespace);
       assertThat(versions(namespace)).containsKey("Ingress/team-web");
 
       client
@@ -422,6 +434,7 @@ class WarehouseIT {
     try (RunningOperator running = operator(namespace)) {
       create("managed", namespace);
       awaitReconciled(namespace, "team");
+      awaitQuiet(namespace);
 
       client.resources(Warehouse.class).inNamespace(namespace).withName("team").delete();
 
@@ -439,7 +452,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("retained");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       Eventually.holds(
           () ->
               assertThat(client.persistentVolumeClaims().inNamespace(namespace).list().getItems())
@@ -467,7 +480,7 @@ class WarehouseIT {
 
       // When the Warehouse is recreated
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
 
       // Then
       assertThat(secret(namespace, "local-database").require().getData().get("password"))
@@ -482,7 +495,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("lost");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       Map<String, Map<String, String>> lost = new TreeMap<>();
       for (String name : List.of("local-admin", "local-database")) {
         lost.put(name, secret(namespace, name).require().getData());
@@ -516,10 +529,10 @@ class WarehouseIT {
                   .serverSideApply());
 
       // Then
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       lost.forEach(
           (name, data) -> assertThat(secret(namespace, name).require().getData()).isEqualTo(data));
-      assertThat(secret(namespace, "local-credentials-key").require().getData()).isEqualTo(keys);
+      Eventually.holds(() -> assertThat(secret(namespace, "local-credentials-key").require().getData()).isEqualTo(keys));
       assertThat(running.isReady()).isTrue();
     }
   }
@@ -582,6 +595,7 @@ class WarehouseIT {
           .forEach(secret -> client.resource(secret).create());
 
       awaitReconciled(namespace, "lake");
+      awaitQuiet(namespace);
       assertThat(condition(namespace, "lake", "ResolvedRefs").message())
           .doesNotContain("lake-s3", "lake-postgres");
       assertThat(running.isReady()).isTrue();
@@ -628,7 +642,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("disks");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       client
           .persistentVolumeClaims()
           .inNamespace(namespace)
@@ -656,7 +670,7 @@ class WarehouseIT {
     String namespace = controlPlane.namespace("quiet");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
-      awaitReconciled(namespace, "local");
+      awaitPods(namespace);
       List<String> secrets = new ArrayList<>();
       for (String name : List.of("local-admin", "local-parts", "local-storage", "local-database")) {
         Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
