@@ -41,8 +41,8 @@ class KillIT {
   @TempDir Path folder;
 
   static Stream<Arguments> otherHaltPoints() {
-    Stream<Arguments> everyOtherPointOfALoad =
-        EnumSet.range(HaltPoint.WHILE_STAGING, HaltPoint.BEFORE_COMMIT).stream()
+    Stream<Arguments> everyPointOfALoad =
+        EnumSet.range(HaltPoint.WHILE_STAGING, HaltPoint.AFTER_COMMIT).stream()
             .map(point -> Arguments.of(KilledWrite.COPY, point));
     Stream<Arguments> otherWrites =
         Stream.of(
@@ -56,19 +56,22 @@ class KillIT {
             Arguments.of(KilledWrite.DELETE, HaltPoint.AFTER_COMMIT),
             Arguments.of(KilledWrite.CREATE_AS, HaltPoint.AFTER_FIRST_DATA_FILE),
             Arguments.of(KilledWrite.CREATE_AS, HaltPoint.BEFORE_COMMIT));
-    return Stream.concat(everyOtherPointOfALoad, otherWrites);
+    return Stream.concat(everyPointOfALoad, otherWrites);
   }
 
   @Tag("long")
   @ParameterizedTest
   @MethodSource("otherHaltPoints")
   void shouldBeAtomicAtEveryHaltPoint(KilledWrite write, HaltPoint point) throws Exception {
-    shouldBeAtomicAndAllowResubmission(write, point);
+    killAndResubmit(write, point);
   }
 
-  @ParameterizedTest
-  @CsvSource({"REPLACE, AFTER_FIRST_DATA_FILE", "COPY, AFTER_COMMIT"})
-  void shouldBeAtomicAndAllowResubmission(KilledWrite write, HaltPoint point) throws Exception {
+  @Test
+  void shouldBeAtomicAndAllowResubmission() throws Exception {
+    killAndResubmit(KilledWrite.REPLACE, HaltPoint.AFTER_FIRST_DATA_FILE);
+  }
+
+  private void killAndResubmit(KilledWrite write, HaltPoint point) throws Exception {
     // Given a process that was killed at the halt point
     Path input = writeInput();
     Process process = start(point, write, input);

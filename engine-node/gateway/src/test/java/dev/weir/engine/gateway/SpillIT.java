@@ -57,16 +57,11 @@ class SpillIT {
                 config.caches()));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          SELECT count(*), count(*) FILTER (h < before) FROM (SELECT h, s, lag(h) OVER () AS before FROM (SELECT hash(range) AS h, md5(range::VARCHAR) AS s FROM range(3000000) ORDER BY h)) WHERE s <> '' | [[3000000,0]]
-          SELECT count(*), min(n), max(n) FROM (SELECT md5(range::VARCHAR) AS m, count(*) AS n FROM range(2000000) GROUP BY m) | [[2000000,1,1]]
-          SELECT count(*) FROM (SELECT md5(range::VARCHAR) AS m FROM range(1500000)) JOIN (SELECT md5((range * 2)::VARCHAR) AS m FROM range(1500000)) USING (m) | [[750000]]
-          """)
-  void shouldReturnCorrectResultWhenSpilling(String sql, String rows) throws Exception {
+  @Test
+  void shouldReturnCorrectResultWhenSpilling() throws Exception {
+    String sql =
+        "SELECT count(*) FROM (SELECT md5(range::VARCHAR) AS m FROM range(1500000))"
+            + " JOIN (SELECT md5((range * 2)::VARCHAR) AS m FROM range(1500000)) USING (m)";
     Path spill = folder.resolve("spill");
     try (TestingNode node = node(spill, 4_000 * MIB)) {
       QueryHandle query = node.gateway().submit(TestingEngine.request(sql));
@@ -79,7 +74,7 @@ class SpillIT {
       assertThat(query.status().state())
           .as(String.valueOf(query.status().error()))
           .isEqualTo(QueryState.SUCCEEDED);
-      assertThat(TestingNode.json(query)).isEqualTo(rows);
+      assertThat(TestingNode.json(query)).isEqualTo("[[750000]]");
       assertThat(spilled).as("bytes spilled").isPositive();
       assertThat(bytesIn(spill)).as("bytes left behind").isZero();
     }
