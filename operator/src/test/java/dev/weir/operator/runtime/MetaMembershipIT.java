@@ -202,7 +202,17 @@ class MetaMembershipIT {
   }
 
   @Test
-  void shouldFollowTheReplicasFromOneToThreeToFiveToThree() throws Exception {
+  void shouldGrowAndShrinkWithTheReplicas() throws Exception {
+    followReplicas(3, 1);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldGrowToFiveMembersAndShrinkToThree() throws Exception {
+    followReplicas(3, 5, 3);
+  }
+
+  private void followReplicas(int... sizes) throws Exception {
     // Given
     awaitReadyWith(1);
     assertThat(warehouse().getStatus().metaFounded()).isTrue();
@@ -210,7 +220,7 @@ class MetaMembershipIT {
     List<String> written = new ArrayList<>();
 
     // When
-    for (int members : new int[] {3, 5, 3}) {
+    for (int members : sizes) {
       String principal = "before-" + written.size();
       write(principal);
       written.add(principal);
@@ -220,12 +230,13 @@ class MetaMembershipIT {
       // Then
       Eventually.holds(() -> assertThat(written()).containsAll(written));
     }
-    Eventually.holds(() -> assertThat(disks()).containsExactlyInAnyOrder(0, 1, 2));
+    int last = sizes[sizes.length - 1];
+    Eventually.holds(() -> assertThat(disks()).isEqualTo(IntStream.range(0, last).boxed().toList()));
     assertThat(warehouse().getStatus().parts())
         .anySatisfy(
             part -> {
               assertThat(part.name()).isEqualTo("meta");
-              assertThat(part.readyReplicas()).isEqualTo(3);
+              assertThat(part.readyReplicas()).isEqualTo(last);
             });
   }
 
