@@ -184,7 +184,8 @@ class HelmChartIT {
 
   @Test
   void shouldInstallAndRetainTheCrds() throws IOException {
-    List<CustomResourceDefinition> rendered = only(CustomResourceDefinition.class, helm.render(Helm.chart()));
+    List<CustomResourceDefinition> rendered =
+        only(CustomResourceDefinition.class, helm.render(Helm.chart()));
 
     assertThat(rendered).hasSize(Kind.values().length);
     for (CustomResourceDefinition crd : rendered) {

@@ -231,7 +231,8 @@ class MetaMembershipIT {
       Eventually.holds(() -> assertThat(written()).containsAll(written));
     }
     int last = sizes[sizes.length - 1];
-    Eventually.holds(() -> assertThat(disks()).isEqualTo(IntStream.range(0, last).boxed().toList()));
+    Eventually.holds(
+        () -> assertThat(disks()).isEqualTo(IntStream.range(0, last).boxed().toList()));
     assertThat(warehouse().getStatus().parts())
         .anySatisfy(
             part -> {

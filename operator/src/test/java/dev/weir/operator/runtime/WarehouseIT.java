@@ -532,7 +532,10 @@ class WarehouseIT {
       awaitPods(namespace);
       lost.forEach(
           (name, data) -> assertThat(secret(namespace, name).require().getData()).isEqualTo(data));
-      Eventually.holds(() -> assertThat(secret(namespace, "local-credentials-key").require().getData()).isEqualTo(keys));
+      Eventually.holds(
+          () ->
+              assertThat(secret(namespace, "local-credentials-key").require().getData())
+                  .isEqualTo(keys));
       assertThat(running.isReady()).isTrue();
     }
   }

@@ -8,10 +8,8 @@ import static dev.weir.contracts.error.ErrorCode.TRANSACTION_NOT_FOUND;
 import static dev.weir.server.cluster.TestingCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;

@@ -1,7 +1,7 @@
 package dev.weir.web.search;
 
-import static dev.weir.web.search.SearchIndexContractTest.object;
 import static dev.weir.web.search.SearchIndexContractTest.entry;
+import static dev.weir.web.search.SearchIndexContractTest.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

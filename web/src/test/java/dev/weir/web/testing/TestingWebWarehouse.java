@@ -1,9 +1,5 @@
 package dev.weir.web.testing;
 
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import dev.weir.contracts.testing.SharedServer;
 import dev.weir.contracts.cache.MemoryCacheBackend;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.DatabaseConfig;
@@ -14,6 +10,7 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.SharedServer;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
@@ -21,7 +18,10 @@ import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
 import dev.weir.web.WebNode;
 import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,9 +1,5 @@
 package dev.weir.engine.write;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
@@ -17,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.PartitionField;
@@ -30,12 +27,14 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.ByteBuffers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests writes to partitioned tables. */
 @Timeout(120)
@@ -101,7 +100,29 @@ class PartitionedTablesIT {
   }
 
   static Stream<String> partitionings() {
-    return Stream.of("s", "bool", "d", "truncate(2, s)", "bucket(4, s)", "n", "truncate(10, n)", "bucket(3, n)", "truncate(50, m)", "year(d)", "month(d)", "day(d)", "bucket(3, d)", "year(t)", "month(t)", "day(t)", "hour(t)", "bucket(3, t)", "day(z)", "hour(z)", "truncate(1, x)", "bucket(2, n), day(t), bool");
+    return Stream.of(
+        "s",
+        "bool",
+        "d",
+        "truncate(2, s)",
+        "bucket(4, s)",
+        "n",
+        "truncate(10, n)",
+        "bucket(3, n)",
+        "truncate(50, m)",
+        "year(d)",
+        "month(d)",
+        "day(d)",
+        "bucket(3, d)",
+        "year(t)",
+        "month(t)",
+        "day(t)",
+        "hour(t)",
+        "bucket(3, t)",
+        "day(z)",
+        "hour(z)",
+        "truncate(1, x)",
+        "bucket(2, n), day(t), bool");
   }
 
   @ParameterizedTest
@@ -136,7 +157,8 @@ class PartitionedTablesIT {
   @Tag("long")
   @ParameterizedTest
   @MethodSource("partitionings")
-  void shouldPartitionChangedAndCompactedRowsByEveryTransform(String partitioning) throws Exception {
+  void shouldPartitionChangedAndCompactedRowsByEveryTransform(String partitioning)
+      throws Exception {
     shouldPartitionChangedAndCompactedRows(partitioning);
   }
 
