@@ -301,11 +301,7 @@ class WarehouseIT {
 
       // When the first component does not become ready with its new image
       kubelet.failPods("local-meta");
-      client
-          .resources(Warehouse.class)
-          .inNamespace(namespace)
-          .withName("local")
-          .patch(MERGE, "{\"spec\":{\"image\":{\"tag\":\"9.9.9\"}}}");
+      new TestingWarehouse(client, namespace).patchSpec("{'image':{'tag':'9.9.9'}}");
 
       // Then the other components keep their image
       Eventually.holds(
@@ -416,11 +412,8 @@ class WarehouseIT {
       awaitQuiet(namespace);
       assertThat(versions(namespace)).containsKey("Ingress/team-web");
 
-      client
-          .resources(Warehouse.class)
-          .inNamespace(namespace)
-          .withName("team")
-          .patch(MERGE, "{\"spec\":{\"web\":{\"ingress\":null}}}");
+      new TestingWarehouse(client, namespace)
+          .patch(Warehouse.class, "team", "{'spec':{'web':{'ingress':null}}}");
 
       Eventually.holds(() -> assertThat(versions(namespace)).doesNotContainKey("Ingress/team-web"));
       assertThat(running.isReady()).isTrue();
@@ -652,11 +645,7 @@ class WarehouseIT {
           .withName("data-local-meta-0")
           .patch(MERGE, "{\"spec\":{\"volumeName\":\"bound\"}}");
 
-      client
-          .resources(Warehouse.class)
-          .inNamespace(namespace)
-          .withName("local")
-          .patch(MERGE, "{\"spec\":{\"meta\":{\"size\":\"1Gi\"}}}");
+      new TestingWarehouse(client, namespace).patchSpec("{'meta':{'size':'1Gi'}}");
 
       Eventually.holds(
           () -> {

@@ -1,6 +1,5 @@
 package dev.weir.web.search;
 
-
 import org.junit.jupiter.api.AfterEach;
 
 class LuceneIndexTest extends SearchIndexContractTest {
