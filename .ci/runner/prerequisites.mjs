@@ -61,6 +61,7 @@ const EXTENDED = [
 ];
 /** @type {Program[]} */
 const LONG = [
+  { command: 'python3.11', purpose: 'the test with Superset', apt: 'python3.11-venv' },
   { command: 'pgbench', purpose: 'the kill test of streams', apt: 'postgresql postgresql-client' },
   {
     command: 'micromamba',
