@@ -71,7 +71,6 @@
     <cel.version>0.15.0</cel.version>
     <jib.version>0.28.1</jib.version>
     <picocli.version>4.7.7</picocli.version>
-    <graaljs.version>25.6.5.1</graaljs.version>
     <greenmail.version>2.1.19</greenmail.version>
     <jqwik.version>1.10.1</jqwik.version>
     <grpc.version>1.79.0</grpc.version>
@@ -204,8 +203,6 @@
       <dependency><groupId>com.fasterxml</groupId><artifactId>aalto-xml</artifactId><version>1.5.0</version></dependency>
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>0.20.2</version></dependency>
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.4</version></dependency>
-      <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>polyglot</artifactId><version>${graaljs.version}</version></dependency>
-      <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>js-community</artifactId><version>${graaljs.version}</version><type>pom</type></dependency>
       <dependency><groupId>io.github.dokar3</groupId><artifactId>quickjs-kt-jvm</artifactId><version>1.0.14</version></dependency>
       <dependency><groupId>org.jetbrains.kotlinx</groupId><artifactId>kotlinx-coroutines-core-jvm</artifactId><version>1.11.0</version></dependency>
       <dependency><groupId>com.github.weisj</groupId><artifactId>jsvg</artifactId><version>2.2.0</version></dependency>

@@ -298,9 +298,6 @@
     <subpackage name="draft">
       <allow pkg="org.(eclipse.jgit|yaml.snakeyaml)" regex="true"/>
     </subpackage>
-    <subpackage name="collaboration">
-      <allow pkg="org.graalvm.polyglot"/>
-    </subpackage>
     <subpackage name="catalog">
       <allow pkg="org.apache.iceberg"/>
       <allow class="dev.weir.storage.iceberg.LiveRows"/>

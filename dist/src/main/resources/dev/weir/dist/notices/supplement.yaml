@@ -96,14 +96,6 @@ packages:
       robin-hood-hashing, ska_sort, skiplist, snappy, t-digest, thrift, utf8proc, vergesort, yyjson@0.9.0, zstd@1.5.6]
   org.eclipse.jgit: { copyright: "Copyright (c) 2007, Eclipse Foundation, Inc. and its licensors", bundles: [sha1-ubc-check] }
   org.eclipse.angus:angus-mail: { license: EPL-2.0 } # The POM's BSD license is not an alternative.
-  org.graalvm.js:js-language: { license: UPL-1.0 AND MIT, copyright: Copyright (c) Oracle and/or its affiliates, bundles: [double-conversion] }
-  org.graalvm.polyglot: { copyright: Copyright (c) Oracle and/or its affiliates }
-  org.graalvm.regex: { copyright: Copyright (c) Oracle and/or its affiliates }
-  org.graalvm.sdk: { copyright: Copyright (c) Oracle and/or its affiliates }
-  org.graalvm.shadowed:icu4j: { copyright: "Copyright (c) Unicode, Inc." }
-  org.graalvm.shadowed:xz: { copyright: Copyright (c) Oracle and/or its affiliates }
-  org.graalvm.truffle: { copyright: Copyright (c) Oracle and/or its affiliates }
-  org.graalvm.truffle:truffle-api:25.6.5.1: { copyright: Copyright (c) Oracle and/or its affiliates, bundles: [] }
   org.jetbrains.kotlin:kotlin-stdlib: { bundles: [threetenbp] }
   org.ow2.asm: { copyright: "Copyright (c) 2000-2011 INRIA, France Telecom" }
   org.postgresql:postgresql: { bundles: [ongres-scram, ongres-stringprep] }
@@ -129,7 +121,6 @@ libraries:
   bzip2: { license: bzip2-1.0.6, copyright: Copyright (c) 1996-2019 Julian R Seward }
   concurrentqueue: { license: BSD-2-Clause AND Zlib, copyright: Copyright (c) 2013-2016 Cameron Desrochers; 2015 Jeff Preshing }
   cpp-httplib: { license: MIT, copyright: Copyright (c) 2017 yhirose }
-  double-conversion: { license: BSD-3-Clause, copyright: Copyright 2011 the V8 project authors }
   failsafe: { license: Apache-2.0 }
   fast_float: { license: MIT, copyright: "Copyright (c) Daniel Lemire, João Paulo Magalhaes and contributors" }
   fastdoubleparser: { license: MIT, copyright: Copyright (c) 2024 Werner Randelshofer; 2021 The fast_float authors }
