@@ -73,7 +73,7 @@ final class SqlSession implements AutoCloseable {
     if (released) {
       throw new WeirException(ErrorCode.CANCELLED, "The command was interrupted.");
     }
-    // The session ID is sent only once it is needed, because earlier servers reject the field.
+    // The session ID is sent only once it is needed.
     if (SqlScript.needsSession(sql) && !settings.has("session")) {
       settings.put("session", UUID.randomUUID().toString());
     }

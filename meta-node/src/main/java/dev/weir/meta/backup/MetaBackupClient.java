@@ -11,7 +11,6 @@ import dev.weir.contracts.meta.v1.MetaBackupServiceGrpc.MetaBackupServiceBlockin
 import dev.weir.contracts.meta.v1.RestoreProgress;
 import dev.weir.contracts.meta.v1.StateChunk;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,13 +74,6 @@ public final class MetaBackupClient {
     try {
       return call.get();
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        throw new WeirException(
-            ErrorCode.UNAVAILABLE,
-            "A meta member runs a release that does not support backups.",
-            "Upgrade the Warehouse, or wait until its upgrade is complete.",
-            e);
-      }
       WeirException failure = MetaErrors.fromStatus(e);
       throw failure.code() == ErrorCode.COMMIT_STATE_UNKNOWN
           ? new WeirException(ErrorCode.UNAVAILABLE, failure.getMessage(), "Try again.", failure)

@@ -36,9 +36,6 @@ import dev.weir.meta.backup.ExportedState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.Server;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -278,23 +275,6 @@ class MetaStreamServiceIT {
       assertFails(ErrorCode.UNAUTHENTICATED, () -> appendThrough(channel));
     } finally {
       channel.shutdownNow();
-    }
-  }
-
-  @Test
-  void shouldReportAMemberOfAnEarlierReleaseAsUnavailable() throws IOException {
-    String address = InProcessServerBuilder.generateName();
-    Server old =
-        InProcessServerBuilder.forName(address)
-            .addService(meta.node().metaService())
-            .build()
-            .start();
-    ManagedChannel channel = InProcessChannelBuilder.forName(address).build();
-    try {
-      assertFails(ErrorCode.UNAVAILABLE, () -> appendThrough(channel));
-    } finally {
-      channel.shutdownNow();
-      old.shutdownNow();
     }
   }
 

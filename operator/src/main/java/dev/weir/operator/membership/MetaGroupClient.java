@@ -18,7 +18,6 @@ import dev.weir.operator.component.ComponentAddresses.HostPort;
 import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -183,11 +182,6 @@ public final class MetaGroupClient {
               .putWarehouseSettings(settings);
       return true;
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        // The meta service runs an earlier release without this RPC. No retry is needed, because
-        // gateways of that release read the cluster names from a ConfigMap.
-        return true;
-      }
       LOG.warn(
           "cannot store the Warehouse settings in the meta service: namespace={} "
               + "warehouse={} status={}",

@@ -93,7 +93,7 @@ final class PodCredentials {
             .connectTimeout(TIMEOUT)
             .build()) {
       List<CompletableFuture<Boolean>> checks =
-          pods.stream().map(pod -> check(http, pod, names, expected)).toList();
+          pods.stream().map(pod -> check(http, pod, expected)).toList();
       for (int i = 0; i < pods.size(); i++) {
         if (!checks.get(i).join()) {
           behind.add(pods.get(i).getMetadata().getName());
@@ -117,11 +117,8 @@ final class PodCredentials {
         .findFirst();
   }
 
-  private CompletableFuture<Boolean> check(
-      HttpClient http, Pod pod, WarehouseNames names, Map<String, String> expected) {
-    // The pod template of an earlier release mounts only the current token.
-    boolean seesAllKeys = tokenVolume(pod, names).orElseThrow().getItems().isEmpty();
-    if (!seesAllKeys || pod.getStatus().getPodIP() == null) {
+  private CompletableFuture<Boolean> check(HttpClient http, Pod pod, Map<String, String> expected) {
+    if (pod.getStatus().getPodIP() == null) {
       return CompletableFuture.completedFuture(false);
     }
     HostPort at = addresses.pod(pod.getStatus().getPodIP());

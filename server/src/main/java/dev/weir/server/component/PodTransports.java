@@ -63,7 +63,7 @@ final class PodTransports implements AutoCloseable {
 
   /**
    * Returns the configuration of an embedded database, the fallback for a pod that has no metadata
-   * DB URL. Manifests from earlier releases set that URL only for web and worker pods.
+   * DB URL.
    */
   private DatabaseConfig embeddedDatabase() {
     LOG.warn(

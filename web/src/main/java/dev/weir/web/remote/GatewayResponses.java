@@ -16,7 +16,7 @@ import dev.weir.contracts.rows.RowReceipt;
 import java.io.IOException;
 import java.util.List;
 
-/** Parses the JSON payloads of gateway responses, ignoring fields added by newer gateways. */
+/** Parses the JSON payloads of gateway responses, ignoring the fields of other versions. */
 final class GatewayResponses {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 

@@ -19,7 +19,6 @@ import dev.weir.web.api.access.OidcAuthorizationRequest;
 import dev.weir.web.api.access.OidcAuthorizationResponse;
 import dev.weir.web.api.access.OidcTokenRequest;
 import dev.weir.web.api.access.SessionRequest;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
@@ -178,13 +177,6 @@ public final class SingleSignOnService {
     try {
       return call.get();
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        throw new WeirException(
-            ErrorCode.UNAVAILABLE,
-            "A meta node runs a release without single sign-on.",
-            "Try again when the upgrade has finished.",
-            e);
-      }
       throw MetaErrors.fromStatus(e);
     }
   }

@@ -111,7 +111,6 @@ public final class UserService {
         AuditLog.OK);
     permitLinks(records.requireUser(caller.tenant(), name));
     roles.forEach(role -> changeMembership(caller, name, role, true));
-    UserAttributes.requireStored(user.getAssignedAttributesMap(), stored);
     return read(caller, name);
   }
 
@@ -175,10 +174,9 @@ public final class UserService {
       changes.add("attributes " + UserAttributes.decode(request.getAttributesMap()));
     }
     if (!changes.isEmpty()) {
-      Principal stored = meta.call(stub -> stub.changePrincipal(request.build()));
+      var unused = meta.call(stub -> stub.changePrincipal(request.build()));
       audit.record(
           caller, "update", "User " + name + ": " + String.join(", ", changes), AuditLog.OK);
-      UserAttributes.requireStored(request.getAttributesMap(), stored);
     }
   }
 

@@ -5,10 +5,13 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleResponse;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsResponse;
+import dev.weir.contracts.meta.v1.ListRecordsRequest;
+import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
@@ -16,6 +19,7 @@ import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceImplBase;
+import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Principal;
@@ -24,6 +28,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -61,10 +66,24 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
     }
   }
 
+  private static final class NoRecords extends MetaStreamServiceGrpc.MetaStreamServiceImplBase {
+    @Override
+    public void listRecords(
+        ListRecordsRequest request, StreamObserver<ListRecordsResponse> observer) {
+      observer.onNext(ListRecordsResponse.getDefaultInstance());
+      observer.onCompleted();
+    }
+  }
+
   public TestingWebMeta() {
     String name = InProcessServerBuilder.generateName();
     try {
-      server = InProcessServerBuilder.forName(name).directExecutor().addService(this).build();
+      server =
+          InProcessServerBuilder.forName(name)
+              .directExecutor()
+              .addService(this)
+              .addService(new NoRecords())
+              .build();
       server.start();
     } catch (IOException e) {
       throw new IllegalStateException(e);
@@ -141,6 +160,13 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
   public void deleteRole(DeleteRoleRequest request, StreamObserver<DeleteRoleResponse> observer) {
     roles.remove(request.getName());
     observer.onNext(DeleteRoleResponse.getDefaultInstance());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void getWarehouseSettings(
+      GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> observer) {
+    observer.onNext(WarehouseSettings.getDefaultInstance());
     observer.onCompleted();
   }
 

@@ -6,10 +6,15 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
+import dev.weir.contracts.meta.v1.ListChangesRequest;
+import dev.weir.contracts.meta.v1.ListChangesResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.Authorship;
@@ -90,11 +95,29 @@ class ScheduleTickerIT {
     private volatile long snapshot;
 
     @Override
+    public void getWarehouseSettings(
+        GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> observer) {
+      observer.onNext(WarehouseSettings.getDefaultInstance());
+      observer.onCompleted();
+    }
+
+    @Override
     public void resolve(ResolveRequest request, StreamObserver<ResolveResponse> client) {
       client.onNext(
           ResolveResponse.newBuilder()
               .addRelations(Relation.newBuilder().setSnapshotId(snapshot))
               .build());
+      client.onCompleted();
+    }
+  }
+
+  /** Reports that any table may have changed. */
+  private static final class TestingChanges
+      extends MetaStreamServiceGrpc.MetaStreamServiceImplBase {
+    @Override
+    public void listChanges(
+        ListChangesRequest request, StreamObserver<ListChangesResponse> client) {
+      client.onNext(ListChangesResponse.newBuilder().setIncomplete(true).build());
       client.onCompleted();
     }
   }
@@ -384,7 +407,11 @@ class ScheduleTickerIT {
       assertThat(contents.insert(content, "ada")).isTrue();
     }
     TestingMeta meta = new TestingMeta();
-    Server server = InProcessServerBuilder.forName(folder.toString()).addService(meta).build();
+    Server server =
+        InProcessServerBuilder.forName(folder.toString())
+            .addService(meta)
+            .addService(new TestingChanges())
+            .build();
     ManagedChannel channel = InProcessChannelBuilder.forName(folder.toString()).build();
     ScheduleTicker ticker =
         new ScheduleTicker(

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 class SnapshotWatchTest {
   private final List<String> resolved = new ArrayList<>();
   private final List<ChangedObject> changed = new ArrayList<>();
-  private boolean reportsChanges = true;
   private Server server;
   private ManagedChannel channel;
   private SnapshotWatch watch;
@@ -48,10 +47,6 @@ class SnapshotWatchTest {
   private final class TestingChanges extends MetaStreamServiceGrpc.MetaStreamServiceImplBase {
     @Override
     public void listChanges(ListChangesRequest request, StreamObserver<ListChangesResponse> out) {
-      if (!reportsChanges) {
-        super.listChanges(request, out);
-        return;
-      }
       out.onNext(ListChangesResponse.newBuilder().addAllObjects(changed).build());
       changed.clear();
       out.onCompleted();
@@ -101,14 +96,6 @@ class SnapshotWatchTest {
     assertThat(round()).containsExactly("b");
 
     changed.add(MetaChanges.RESOLUTION);
-    assertThat(round()).containsExactly("a", "b");
-  }
-
-  @Test
-  void shouldReadAllTablesWhileMetaIsOfAnEarlierRelease() {
-    reportsChanges = false;
-
-    assertThat(round()).containsExactly("a", "b");
     assertThat(round()).containsExactly("a", "b");
   }
 }

@@ -23,7 +23,6 @@ final class AttributeStatements {
             .setReplaceAttributes(alter.unsetAll())
             .build();
     Principal user = meta.call(stub -> stub.changePrincipal(request));
-    UserAttributes.requireStored(request.getAttributesMap(), user);
     List<String> claimed =
         UserAttributes.of(user).keySet().stream()
             .filter(name -> !user.containsAssignedAttributes(name))

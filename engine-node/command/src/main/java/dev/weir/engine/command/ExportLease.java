@@ -97,14 +97,7 @@ public final class ExportLease implements AutoCloseable {
   }
 
   private static boolean renew(MetaStreamCalls meta, RenewLeasesRequest request) {
-    try {
-      return meta.call(stub -> stub.renewLeases(request)).getHeldCount() > 0;
-    } catch (WeirException failure) {
-      if (MetaStreamCalls.isNotUpgraded(failure)) {
-        return true;
-      }
-      throw failure;
-    }
+    return meta.call(stub -> stub.renewLeases(request)).getHeldCount() > 0;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.weir.engine.testing;
 import dev.weir.contracts.meta.ConnectionPrivileges;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.DropRelationsResponse;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -18,6 +19,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -83,6 +85,13 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   }
 
   /** This service has no roles. */
+  @Override
+  public void getWarehouseSettings(
+      GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> observer) {
+    observer.onNext(WarehouseSettings.getDefaultInstance());
+    observer.onCompleted();
+  }
+
   @Override
   public void listClosedTables(
       ListClosedTablesRequest request, StreamObserver<ListClosedTablesResponse> out) {

@@ -261,7 +261,6 @@ public record ConnectionSettings(
     ObjectNode fields = JSON.valueToTree(this);
     fields.remove(inapplicableFields(type));
     if (readOnly) {
-      // Nodes of an earlier release reject unknown fields.
       fields.remove("readOnly");
     }
     return InternalJson.write(JSON, fields);

@@ -35,8 +35,7 @@ public final class Placement {
     Map<String, ComputeNode> bySlot = new TreeMap<>();
     byAddress.forEach(
         (address, node) -> {
-          // The slot number may not be unique: two nodes can briefly share one, and an older meta
-          // service assigns none.
+          // Two nodes can briefly share a slot.
           if (bySlot.putIfAbsent("seat " + node.getSeat(), node) != null) {
             bySlot.put(address, node);
           }

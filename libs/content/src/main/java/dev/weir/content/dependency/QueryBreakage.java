@@ -86,7 +86,7 @@ record QueryBreakage(QueryGateway gateway, @Nullable Removal removal) {
     return mayUse ? Effect.POSSIBLE : Effect.NONE;
   }
 
-  /** Falls back on lineage for a write, a Trino query, or a gateway of an earlier release. */
+  /** Falls back on lineage for a write or a Trino query. */
   private boolean mayUse(String sql, StatementDescription description) {
     if (removal == null) {
       return true;

@@ -17,23 +17,14 @@ public final class ChangeCursor {
   }
 
   /**
-   * Returns the changes since the last successful call. They are unknown in the first call, and in
-   * every call to meta nodes of a release that does not report changes.
+   * Returns the changes since the last successful call. They are unknown in the first call.
    *
    * @param wait how long meta may wait for a change
    * @throws WeirException like {@link MetaStreamCalls#call}
    */
   public MetaChanges next(Duration wait) {
     request.setWaitMillis(Math.toIntExact(wait.toMillis()));
-    ListChangesResponse response;
-    try {
-      response = meta.call(stub -> stub.listChanges(request.build()));
-    } catch (WeirException failure) {
-      if (MetaStreamCalls.isNotUpgraded(failure)) {
-        return MetaChanges.UNKNOWN;
-      }
-      throw failure;
-    }
+    ListChangesResponse response = meta.call(stub -> stub.listChanges(request.build()));
     request.setAfter(response.getPosition());
     return response.getIncomplete()
         ? MetaChanges.UNKNOWN

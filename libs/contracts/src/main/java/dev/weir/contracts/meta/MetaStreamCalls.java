@@ -10,7 +10,6 @@ import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc.MetaStreamServiceBlockingStub;
 import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.task.Retries;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +26,6 @@ public final class MetaStreamCalls {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(50);
-
-  /** Enough attempts to reach every member of the largest group. */
-  private static final int OLD_MEMBER_ATTEMPTS_MAX = 5;
 
   private final MetaStreamServiceBlockingStub service;
   private final Duration timeout;
@@ -60,11 +56,10 @@ public final class MetaStreamCalls {
     long deadline = System.nanoTime() + timeout.toNanos();
     List<WeirException> failures = new ArrayList<>();
     RetryPolicy<Object> otherMembers =
-        Retries.when(WeirException.class, e -> isRepeatable(e, failures))
+        Retries.when(WeirException.class, MetaStreamCalls::isTransient)
             .abortOn(
                 e -> Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0)
-            .withDelayFn(
-                execution -> isNotUpgraded(execution.getLastException()) ? Duration.ZERO : PAUSE)
+            .withDelay(PAUSE)
             .build();
     try {
       return Retries.get(otherMembers, () -> callOnce(call, failures));
@@ -99,16 +94,9 @@ public final class MetaStreamCalls {
     try {
       return call.apply(service);
     } catch (StatusRuntimeException e) {
-      boolean old = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-      failures.add(old ? notUpgraded(e) : MetaErrors.fromStatus(e));
+      failures.add(MetaErrors.fromStatus(e));
       throw failures.getLast();
     }
-  }
-
-  private static boolean isRepeatable(WeirException last, List<WeirException> failures) {
-    return isNotUpgraded(last)
-        ? failures.stream().filter(MetaStreamCalls::isNotUpgraded).count() < OLD_MEMBER_ATTEMPTS_MAX
-        : isTransient(last);
   }
 
   private static boolean isTransient(WeirException failure) {
@@ -116,19 +104,5 @@ public final class MetaStreamCalls {
       case UNAVAILABLE, CANCELLED, COMMIT_STATE_UNKNOWN -> true;
       default -> false;
     };
-  }
-
-  /** Returns whether a call failed because the meta nodes are of a release without table logs. */
-  public static boolean isNotUpgraded(WeirException failure) {
-    return failure.getCause() instanceof StatusRuntimeException cause
-        && cause.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-  }
-
-  private static WeirException notUpgraded(StatusRuntimeException cause) {
-    return new WeirException(
-        ErrorCode.UNAVAILABLE,
-        "the meta nodes run a release that does not support streams and dynamic tables",
-        "Try again when the upgrade of the Warehouse is complete.",
-        cause);
   }
 }

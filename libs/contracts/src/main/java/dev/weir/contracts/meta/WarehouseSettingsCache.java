@@ -5,7 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -120,16 +119,11 @@ public final class WarehouseSettingsCache {
       known = true;
       expiresNanos = start + AGE_MAX.toNanos();
     } catch (StatusRuntimeException e) {
-      // UNIMPLEMENTED is not logged: it comes from a meta node of an earlier release, which stores
-      // no settings.
-      if (!failing && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+      if (!failing) {
         LOG.warn(
             "cannot read the warehouse settings, so the last known settings stay in effect:"
                 + " status="
                 + e.getStatus());
-      }
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        known = true;
       }
       failing = true;
       expiresNanos = System.nanoTime() + RETRY_NANOS;

@@ -12,7 +12,6 @@ import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.task.Retries;
-import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,15 +101,7 @@ public final class OwnershipStore {
   }
 
   private ListRecordsResponse load(ListRecordsRequest.Builder request) {
-    try {
-      return meta.call(stub -> stub.listRecords(request.build()));
-    } catch (WeirException e) {
-      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-        // During an upgrade, meta may still run a release that has no records.
-        return ListRecordsResponse.getDefaultInstance();
-      }
-      throw e;
-    }
+    return meta.call(stub -> stub.listRecords(request.build()));
   }
 
   private static ListRecordsRequest.Builder listing(String tenant, ManagedKind kind) {

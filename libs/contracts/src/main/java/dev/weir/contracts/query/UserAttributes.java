@@ -82,17 +82,6 @@ public final class UserAttributes {
     return encode(changes);
   }
 
-  /** Throws UNAVAILABLE if a meta node of an earlier release ignored the assigned attributes. */
-  public static void requireStored(Map<String, AttributeValues> sent, Principal stored) {
-    if (stored.getAssignedAttributesCount() == 0
-        && sent.values().stream().anyMatch(values -> values.getValuesCount() > 0)) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          "The attributes of " + stored.getName() + " were not stored.",
-          "Set them again when the upgrade of the meta nodes has finished.");
-    }
-  }
-
   /** Returns the name, or throws BAD_REQUEST if no attribute can have it. */
   public static String checkName(String name) {
     if (!NAME.matcher(name).matches()) {

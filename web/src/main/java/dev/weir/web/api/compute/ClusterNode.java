@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param accepting false while the node drains, or if it runs another version
  * @param running number of tasks at the node's last lease renewal
  * @param sinceEpochMillis when the node joined its cluster; null in standalone mode
- * @param cache null if the node runs an earlier release
+ * @param cache the usage of the node's caches
  */
 public record ClusterNode(
     String id,

@@ -40,7 +40,7 @@ public final class ConnectionAccess {
           refusal + ", because " + view.getPolicy().getClosed(),
           "Query the connection's tables instead.");
     }
-    // A meta member of an earlier release could return a stored view of this name.
+    // A stored view of this name must never confer the privilege.
     if (!view.getMetadataLocation().isEmpty()
         || !view.getPolicy().getPrivilegesList().contains(Privilege.SELECT)) {
       throw new WeirException(

@@ -110,11 +110,7 @@ final class GatewayRequests {
       case RESERVE_IDENTITY -> response.setFirstValue(reserve(request.getReserveIdentity()));
       case CALL_SEQUENCE -> response.setSequenceValues(call(request.getCallSequence()));
       case READ_UPLOAD -> response.setChunk(read(request.getReadUpload()));
-      case REQUEST_NOT_SET ->
-          throw new WeirException(
-              ErrorCode.UNAVAILABLE,
-              "the compute node is of a later release than this gateway",
-              "Nothing was committed. Try again when the upgrade has finished.");
+      case REQUEST_NOT_SET -> throw new IllegalStateException("the node sent an empty request");
     }
     return response;
   }

@@ -163,7 +163,7 @@ final class GroupWriter {
               "%s has reached the limit of %d channels".formatted(table, StreamLimits.CHANNELS_MAX),
               "Reuse a channel. A channel expires after %d days without a batch."
                   .formatted(StreamLimits.CHANNEL_RETENTION.toDays()));
-      default -> unknownOutcome(batch.table(), "meta returned the outcome of a later release");
+      default -> unknownOutcome(batch.table(), "meta returned an unknown outcome");
     };
   }
 

@@ -2,7 +2,6 @@ package dev.weir.engine.stream.log;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
 import dev.weir.contracts.meta.v1.LogStatus;
@@ -38,16 +37,9 @@ public final class LogBacklogs implements Backlogs {
 
   @Override
   public List<LogStatus> list() {
-    try {
-      return meta.call(stub -> stub.listActiveLogs(request)).getLogsList().stream()
-          .filter(log -> log.getAppended().getSequence() > log.getApplied().getSequence())
-          .toList();
-    } catch (WeirException failure) {
-      if (MetaStreamCalls.isNotUpgraded(failure)) {
-        return List.of();
-      }
-      throw failure;
-    }
+    return meta.call(stub -> stub.listActiveLogs(request)).getLogsList().stream()
+        .filter(log -> log.getAppended().getSequence() > log.getApplied().getSequence())
+        .toList();
   }
 
   @Override
