@@ -19,9 +19,8 @@ import java.util.Optional;
 
 /**
  * Stores the {@link ContentIdentity} of the objects that an earlier release wrote, including those
- * in the trash. It runs whenever the database is opened, because older web servers keep writing
- * during an upgrade. Each object is one transaction, so processes may run it concurrently and
- * resume it.
+ * in the trash. It runs when the database is opened, so every row that is read has an ID. Each
+ * object is one transaction, so processes may run it concurrently and resume it.
  */
 final class IdentityMigration {
   /** The binding of a name whose object no longer exists. No object has this ID. */

@@ -37,11 +37,11 @@ abstract class ContentIdentityContractTest {
   @Test
   void shouldBindTheReferencesThatAnEarlierReleaseStored() {
     TestingUnboundContent.insert(database);
-    String id = contents().list("t", ContentKind.MODEL).getFirst().id();
 
     database.close();
     database = open();
 
+    String id = contents().list("t", ContentKind.MODEL).getFirst().id();
     assertThat(contents().findKey("t", id)).map(ContentKey::slug).contains("trips");
     TestingUnboundContent.check(database);
   }

@@ -135,7 +135,7 @@ class PolledStatusIT {
   @Test
   @Tag("long")
   void shouldFollowTheRowCountAndWriteNothingWhileItIsUnchanged() throws Exception {
-    // Given a table that matches its spec, in a Warehouse that is too old to report revisions
+    // Given a table that matches its spec
     String path = "/api/v1/catalog/default/it";
     Serialization.unmarshal(
             """
@@ -148,6 +148,7 @@ class PolledStatusIT {
               weir.row-group-rows: '122880'
               history.expire.max-snapshot-age-ms: '604800000'
               history.expire.min-snapshots-to-keep: '10'
+              weir.managed: resource
             """,
             JsonNode.class)
         .properties()
@@ -159,12 +160,14 @@ class PolledStatusIT {
 
     // When
     web.set(path, "", "rows", new LongNode(42));
+    web.set("/api/v1/owners/TABLE/revisions", "", "default.it", new TextNode("1"));
 
     // Then
     Eventually.holds(() -> assertThat(table.require().getStatus().rows()).isEqualTo(42));
     String version = table.require().getMetadata().getResourceVersion();
     double polls = operator.succeeded("Table");
-    Eventually.holds(() -> assertThat(operator.succeeded("Table")).isGreaterThan(polls + 1));
+    web.set("/api/v1/owners/TABLE/revisions", "", "default.it", new TextNode("2"));
+    Eventually.holds(() -> assertThat(operator.succeeded("Table")).isGreaterThan(polls));
     assertThat(table.require().getMetadata().getResourceVersion()).isEqualTo(version);
     assertThat(web.writes()).isEmpty();
   }

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake web server that runs the statements of one Stream and one Connection. */
@@ -25,7 +26,17 @@ final class TestingStreamWeb implements AutoCloseable {
   TestingStreamWeb() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/api/v1/queries", this::handle);
+    server.createContext("/api/v1/owners/STREAM/revisions", this::reportActivity);
     server.start();
+  }
+
+  /** The Stream's revision changes with every poll, as it does while rows arrive. */
+  private void reportActivity(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] body = JSON.writeValueAsBytes(Map.of("it", UUID.randomUUID().toString()));
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
   }
 
   URI address() {

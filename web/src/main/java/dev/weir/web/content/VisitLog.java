@@ -25,7 +25,7 @@ public final class VisitLog {
   private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
   private static final long RECENT_VISITS_MAX = 100_000;
 
-  /** The kinds in the list of recent visits. Earlier releases fail on any other kind there. */
+  /** The kinds in the list of recent visits. */
   private static final Set<ContentKind> LISTED =
       Set.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.TABLE);
 

@@ -103,7 +103,6 @@ public final class DraftService {
     spec.put("title", draftTitle(source.summary().title()));
     spec.remove(omittedFields(type)).remove("grants");
     if (type == ContentKind.REPORT) {
-      // During an upgrade, an older scheduler ignores the mark.
       spec.put("suspend", true);
     } else {
       spec.put("visibility", "Private");

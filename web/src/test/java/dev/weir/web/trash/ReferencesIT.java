@@ -14,7 +14,6 @@ import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.content.TrashItem;
 import dev.weir.web.api.content.TrashRequest;
@@ -297,12 +296,6 @@ class ReferencesIT {
     ObjectNode marked = ResourceDocument.read(stored(notebook).resource());
     marked.withObject("/metadata/annotations").put(ApiGroup.MANAGED_BY, "resource");
     replaceStored(stored(notebook).summary(), marked.toString());
-    ports
-        .database()
-        .transact(
-            connection ->
-                JdbcStatements.update(
-                    connection, "UPDATE content SET uid = NULL WHERE slug = ?", notebook));
   }
 
   /** Bypasses the node and its caches, as another web server does. */

@@ -129,7 +129,7 @@ public final class ContentAppliers {
   /**
    * Warns of the content that applying a changed Table or Model would break, and of the base tables
    * that a WarehouseRole leaves open. Writes nothing, and returns no warnings if the warehouse is
-   * unreachable or runs an earlier release.
+   * unreachable.
    *
    * @param admission whether the result must arrive within the admission webhook's timeout
    */

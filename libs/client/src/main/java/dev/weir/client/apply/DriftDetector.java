@@ -21,20 +21,7 @@ public final class DriftDetector {
   /** The time between polls. Two of them fit into the 30 seconds in which drift is reverted. */
   public static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** A warehouse of an earlier release reports no revisions, so every nth poll returns all. */
-  private static final int FALLBACK_POLLS = 3;
-
-  /** The kinds whose status changes without a change to the resource. */
-  private static final Set<ManagedKind> ACTIVE_KINDS =
-      Set.of(
-          ManagedKind.TABLE,
-          ManagedKind.MODEL,
-          ManagedKind.STREAM,
-          ManagedKind.NOTEBOOK,
-          ManagedKind.REPORT);
-
   private final ManagedKind kind;
-  private int pollsWithoutRevisions;
   private JsonNode revisions = RestClient.object();
   private Set<String> repeated = Set.of();
 
@@ -50,13 +37,7 @@ public final class DriftDetector {
    * @throws dev.weir.contracts.error.WeirException if the warehouse does not respond
    */
   public <R extends WeirResource<?, ?>> List<R> poll(RestClient api, Supplier<List<R>> resources) {
-    JsonNode now = api.find(Claim.OWNERS + "/" + kind + "/revisions").orElse(null);
-    if (now == null) {
-      pollsWithoutRevisions = (pollsWithoutRevisions + 1) % FALLBACK_POLLS;
-      return pollsWithoutRevisions == 0 && ACTIVE_KINDS.contains(kind)
-          ? resources.get().stream().filter(ApplyResult::isApplied).toList()
-          : List.of();
-    }
+    JsonNode now = api.get(Claim.OWNERS + "/" + kind + "/revisions");
     Set<String> changed = new HashSet<>();
     now.fieldNames().forEachRemaining(changed::add);
     revisions.fieldNames().forEachRemaining(changed::add);

@@ -20,7 +20,6 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   @Override
   public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource, Claim claim) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
-    // Without a failed run, an earlier release reports a validation problem as lastError.
     boolean failing = resource.getSpec().runsAutomatically() && LastRun.hasFailed(status);
     int cells = resource.getSpec().cells().size();
     return ApplyOutcome.asSpecified(

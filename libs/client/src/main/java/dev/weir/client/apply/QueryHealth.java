@@ -31,7 +31,6 @@ record QueryHealth(@Nullable String error, boolean stale, @Nullable LastRun run)
       return run;
     }
     try {
-      // A warehouse of an earlier release responds with 404.
       String error =
           api.find(Claim.path(resource, "problems"))
               .map(response -> response.path("message").textValue())

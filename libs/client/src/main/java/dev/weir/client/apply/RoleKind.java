@@ -36,10 +36,10 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
     ObjectNode desiredRole = desired(spec);
     String path = path(name(resource));
     JsonNode stored = api.find(path).orElse(null);
-    // The write also marks the role as managed. An earlier release has no such field.
+    // The write also marks the role as managed.
     if (stored == null
         || !normalize(stored).equals(desiredRole)
-        || !stored.path("managed").asBoolean(true)) {
+        || !stored.path("managed").asBoolean()) {
       stored = api.put(path, desiredRole);
     }
     claim.bind(name(resource));
@@ -152,7 +152,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
         claim.objectId() != null
             || ApplyResult.isApplied(resource)
             || api.find(path(name(resource)))
-                .map(role -> role.path("managed").asBoolean(true))
+                .map(role -> role.path("managed").asBoolean())
                 .orElse(true);
     return applied
         ? deleteNamed(api, name(resource))

@@ -55,7 +55,7 @@ record TableSettings(String option, @Nullable String property, String value, Str
 
   /**
    * Returns the settings that the empty string resets. An omitted one is sent only to reset a
-   * stored value, because older warehouses reject these options.
+   * stored value.
    */
   private static List<TableSettings> resettable(TableSpec spec) {
     Streaming streaming = Objects.requireNonNullElse(spec.streaming(), NO_STREAMING);
@@ -148,13 +148,9 @@ record TableSettings(String option, @Nullable String property, String value, Str
     if (description != null && !description.equals(stored.path("doc").asText(null))) {
       changed.add(new TableSettings("comment", null, description));
     }
-    // Older warehouses do not support the weir.managed property. They are recognized by the missing
-    // docManaged field.
-    if (stored.has("docManaged")) {
-      String managed = managed(spec, stored);
-      if (!managed.equals(managed(stored))) {
-        changed.add(icebergProperty(MANAGED, managed));
-      }
+    String managed = managed(spec, stored);
+    if (!managed.equals(managed(stored))) {
+      changed.add(icebergProperty(MANAGED, managed));
     }
     return changed;
   }
@@ -172,9 +168,9 @@ record TableSettings(String option, @Nullable String property, String value, Str
     return expiresRows(stored) ? List.of(unmanaged, NO_ROW_RETENTION) : List.of(unmanaged);
   }
 
-  /** Returns whether a resource has applied the table. An older warehouse cannot rule it out. */
+  /** Returns whether a resource has applied the table. */
   static boolean isManaged(JsonNode stored) {
-    return !stored.has("docManaged") || !managed(stored).isEmpty();
+    return !managed(stored).isEmpty();
   }
 
   private static String managed(JsonNode stored) {

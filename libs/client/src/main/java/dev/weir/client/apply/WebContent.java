@@ -81,7 +81,7 @@ final class WebContent {
     return stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY);
   }
 
-  /** Returns the cost in a status; null if the web service runs an earlier release. */
+  /** Returns the cost in a status; null if it has none. */
   static @Nullable Cost cost(JsonNode status) {
     return status.hasNonNull("cost")
         ? JsonMappers.LENIENT.convertValue(status.get("cost"), Cost.class)

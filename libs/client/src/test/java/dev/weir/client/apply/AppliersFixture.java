@@ -94,19 +94,20 @@ abstract class AppliersFixture {
     {"kind":"TABLE","uuid":"u-1","rows":%d,"bytes":9,"files":1,"primaryKey":["id"],"sortOrder":["id ASC"],
      "doc":"One row for each flight that took place.",
      "properties":{"write.target-file-size-bytes":"500000000","weir.row-group-rows":"122880",
-      "history.expire.max-snapshot-age-ms":"604800000","history.expire.min-snapshots-to-keep":"10"},
+      "history.expire.max-snapshot-age-ms":"604800000","history.expire.min-snapshots-to-keep":"10",
+      "weir.managed":"resource,0,1,2,3,4,5,6"},
      "columns":[
-      {"name":"id","type":"BIGINT","nullable":false,
+      {"id":1,"name":"id","type":"BIGINT","nullable":false,
        "doc":"Number of the flight, from 1, in order of time."},
-      {"name":"date","type":"TIMESTAMP","nullable":true,
+      {"id":2,"name":"date","type":"TIMESTAMP","nullable":true,
        "doc":"Departure, local time of the origin."},
-      {"name":"delay","type":"BIGINT","nullable":true,
+      {"id":3,"name":"delay","type":"BIGINT","nullable":true,
        "doc":"Minutes that the flight arrived late; negative when it was early."},
-      {"name":"distance","type":"BIGINT","nullable":true,
+      {"id":4,"name":"distance","type":"BIGINT","nullable":true,
        "doc":"Miles between origin and destination."},
-      {"name":"origin","type":"VARCHAR","nullable":true,
+      {"id":5,"name":"origin","type":"VARCHAR","nullable":true,
        "doc":"IATA code of the airport of departure."},
-      {"name":"destination","type":"VARCHAR","nullable":true,
+      {"id":6,"name":"destination","type":"VARCHAR","nullable":true,
        "doc":"IATA code of the airport of arrival."}%s]}
     """
         .formatted(rows, more);

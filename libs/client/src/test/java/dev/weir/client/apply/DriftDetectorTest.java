@@ -24,14 +24,6 @@ class DriftDetectorTest extends AppliersFixture {
     assertThat(poll(detector, notebook)).containsExactly(1, 1, 0, 0, 0, 0);
   }
 
-  @Test
-  void shouldPollOnlyActiveKindsOfAWarehouseWithoutRevisions() throws IOException {
-    assertThat(poll(new DriftDetector(ManagedKind.NOTEBOOK), apply("flights/notebook.yaml")))
-        .containsExactly(0, 0, 1, 0, 0, 1);
-    assertThat(poll(new DriftDetector(ManagedKind.DASHBOARD), apply("flights/dashboard.yaml")))
-        .containsOnly(0);
-  }
-
   private WeirResource<?, ?> apply(String example) throws IOException {
     WeirResource<?, ?> resource = add(example).getFirst().resource();
     setStatus(resource, appliers.apply(resource, NOW));

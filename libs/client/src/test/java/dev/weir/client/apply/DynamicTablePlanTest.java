@@ -28,7 +28,8 @@ class DynamicTablePlanTest {
       """
       {"kind":"TABLE","columns":[{"name":"n","type":"BIGINT"}],
        "properties":{"write.target-file-size-bytes":"500000000","weir.row-group-rows":"122880",
-        "history.expire.max-snapshot-age-ms":"604800000","history.expire.min-snapshots-to-keep":"10"},
+        "history.expire.max-snapshot-age-ms":"604800000","history.expire.min-snapshots-to-keep":"10",
+        "weir.managed":"resource"},
        "dynamic":{"query":"SELECT count(*) AS n FROM orders","targetLagSeconds":120,"suspended":false,
         "state":"FAILED","lagSeconds":130.5,"error":"VALUE_ERROR: overflow"}}
       """;

@@ -34,12 +34,4 @@ class StreamRowTest {
         .contains("SHOW STREAMS")
         .doesNotContain("private");
   }
-
-  @Test
-  void shouldReadTheRowOfAnEarlierGateway() {
-    StreamStatus status = new StreamRow(row("Running")).outcome().facts();
-
-    assertThat(status.tables()).isEmpty();
-    assertThat(status.tableCount()).isNull();
-  }
 }

@@ -161,7 +161,7 @@ class TableApplierTest extends AppliersFixture {
     // Given
     Table kept = (Table) add("flights/table.yaml").getFirst().resource();
     Table dropped = (Table) add("kubernetes/production/table.yaml").getFirst().resource();
-    server.set(FLIGHTS, catalog(5, ""));
+    server.set(FLIGHTS, catalog(5, "").replace("weir.managed", "other"));
     server.set("/api/v1/catalog/web/page_views", catalog(5, ""));
 
     // When

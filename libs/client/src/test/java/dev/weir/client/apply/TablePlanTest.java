@@ -38,10 +38,11 @@ class TablePlanTest {
       {"kind":"TABLE","primaryKey":["ID"],"sortOrder":["amount DESC","id ASC"],"doc":"It's one view.",
        "properties":{"write.target-file-size-bytes":"500000000","weir.row-group-rows":"16384",
         "history.expire.max-snapshot-age-ms":"86400000",
-        "history.expire.min-snapshots-to-keep":"3","write.parquet.compression-codec":"zstd"},
+        "history.expire.min-snapshots-to-keep":"3","write.parquet.compression-codec":"zstd",
+        "weir.managed":"resource,0,2"},
        "columns":[
         {"name":"id","type":"BIGINT","nullable":false},
-        {"name":"amount","type":"DECIMAL(12,2)","nullable":true,"doc":"The 'sum'."}]}
+        {"id":2,"name":"amount","type":"DECIMAL(12,2)","nullable":true,"doc":"The 'sum'."}]}
       """;
 
   private static Table table(String yaml) {
@@ -101,11 +102,8 @@ class TablePlanTest {
 
   @Test
   void shouldMarkTheTableAndItsDescriptionsAsManaged() throws JsonProcessingException {
-    // Given a warehouse that is recent enough to support the weir.managed table property
-    String stored =
-        STORED
-            .replace("\"kind\"", "\"docManaged\":false,\"kind\"")
-            .replace("\"name\":\"amount\"", "\"id\":2,\"name\":\"Amount\"");
+    // Given
+    String stored = STORED.replace("resource,0,2", "").replace("\"amount\"", "\"Amount\"");
 
     // When
     TablePlan plan = TablePlan.of(table(BASE), json(stored));
@@ -116,14 +114,11 @@ class TablePlanTest {
 
     // And the weir.managed property is set only once, and is cleared when the Table resource is
     // deleted
-    JsonNode marked =
-        json(
-            stored.replace(
-                "\"properties\":{", "\"properties\":{\"weir.managed\":\"resource,0,2\","));
+    JsonNode marked = json(STORED);
     assertThat(TablePlan.of(table(BASE), marked).statements()).isEmpty();
     assertThat(TablePlan.release(table(BASE), marked))
         .hasValue("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = '')");
-    assertThat(TablePlan.release(table(BASE), json(STORED))).isEmpty();
+    assertThat(TablePlan.release(table(BASE), json(stored))).isEmpty();
   }
 
   @Test
@@ -232,7 +227,8 @@ class TablePlanTest {
         BASE.replaceFirst("description: .*", "").replace(", doc: \"The 'sum'.\"", "");
 
     // Then
-    assertThat(TablePlan.of(table(withoutComments), json(STORED)).statements()).isEmpty();
+    JsonNode stored = json(STORED.replace("resource,0,2", "resource"));
+    assertThat(TablePlan.of(table(withoutComments), stored).statements()).isEmpty();
   }
 
   @Test

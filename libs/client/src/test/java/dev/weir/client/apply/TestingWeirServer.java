@@ -113,6 +113,9 @@ final class TestingWeirServer implements AutoCloseable {
       JsonNode resource = tree(body);
       JsonNode response =
           resource.has("kind") ? JSON.createObjectNode().set("resource", resource) : resource;
+      if (path.startsWith("/api/v1/roles/")) {
+        ((ObjectNode) response).put("managed", true);
+      }
       stored.put(path, response);
       respond(exchange, 200, response);
     } else if (method.equals("DELETE") && stored.remove(path) != null) {

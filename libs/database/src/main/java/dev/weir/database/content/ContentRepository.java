@@ -8,7 +8,6 @@ import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.AdditionalWrite;
 import dev.weir.database.jdbc.JdbcStatements;
-import dev.weir.database.jdbc.RowJson;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,10 +24,6 @@ public final class ContentRepository {
   private static final String COLUMNS =
       "slug, title, folder, parts, version, owner, created_at, updated_at, readers, editors,"
           + " authors, authored_at, uid, declared, refs";
-
-  /** During an upgrade, an older web server inserts rows whose ID is only in the resource. */
-  private static final String SUMMARY =
-      COLUMNS + ", CASE WHEN uid IS NULL THEN resource END AS unbound";
 
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
 
@@ -142,7 +137,7 @@ public final class ContentRepository {
                           .add(pair.getValue()));
           return JdbcStatements.list(
               connection,
-              "SELECT " + SUMMARY + " FROM content WHERE tenant = ? AND kind = ? ORDER BY slug",
+              "SELECT " + COLUMNS + " FROM content WHERE tenant = ? AND kind = ? ORDER BY slug",
               row ->
                   read(
                       row,
@@ -304,7 +299,7 @@ public final class ContentRepository {
             values);
     return JdbcStatements.find(
         connection,
-        "SELECT resource, " + SUMMARY + " FROM content" + BY_KEY,
+        "SELECT resource, " + COLUMNS + " FROM content" + BY_KEY,
         row -> {
           ContentSummary summary =
               read(
@@ -343,22 +338,13 @@ public final class ContentRepository {
   }
 
   private static ContentIdentity identity(ResultSet row) throws SQLException {
-    String id = row.getString("uid");
-    return id == null
-        ? ContentIdentity.unbound(
-            RowJson.parse(row.getString("unbound")),
-            row.getString("owner"),
-            row.getString("authors"))
-        : new ContentIdentity(
-            id,
-            row.getInt("declared") == 1,
-            ContentIdentity.parseReferences(row.getString("refs")));
+    return new ContentIdentity(
+        row.getString("uid"),
+        row.getInt("declared") == 1,
+        ContentIdentity.parseReferences(row.getString("refs")));
   }
 
-  /**
-   * Reads the authors of a row, falling back to its owner if none are stored. During an upgrade, an
-   * older web server still inserts rows without authors.
-   */
+  /** A stored row may lack authors, in which case its owner is the author. */
   private static Authorship authorship(ResultSet row) throws SQLException {
     List<String> authors = names(row.getString("authors"));
     return authors.isEmpty()

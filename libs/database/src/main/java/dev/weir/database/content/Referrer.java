@@ -13,8 +13,7 @@ import java.util.Optional;
  * A stored object or a draft whose names are to be resolved.
  *
  * @param references see {@link ContentIdentity}
- * @param savedEpochMillis a name that is not bound stands only for an object that existed by then.
- *     During an upgrade, an older web server still stores such names
+ * @param savedEpochMillis a name that is not bound stands only for an object that existed by then
  */
 public record Referrer(
     ContentKey key,

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Moves objects to the trash and back. An object's rows leave their own tables, so its name is
- * free, and the scheduler, guest tokens and older web servers treat it as deleted. Thread-safe.
+ * free, and the scheduler and guest tokens treat it as deleted. Thread-safe.
  */
 public final class TrashRepository {
   private static final String COLUMNS =
