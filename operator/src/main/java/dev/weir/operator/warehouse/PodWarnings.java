@@ -26,8 +26,10 @@ final class PodWarnings {
     List<String> warnings = new ArrayList<>();
     pod(objects, names.storage())
         .map(PodWarnings::imageOf)
-        .filter(image -> ManagedServices.runsStorage(warehouse) && isUnmaintained(image))
-        .ifPresent(image -> warnings.add(unmaintained(image, config)));
+        .filter(
+            image ->
+                ManagedServices.runsStorage(warehouse) && UNMAINTAINED.matcher(image).matches())
+        .ifPresent(image -> warnings.add(unmaintained(image)));
     pod(objects, names.search())
         .filter(pod -> ManagedServices.search(warehouse) != null)
         .filter(pod -> ManagedObjects.needsSearchUser(imageOf(pod)))
@@ -45,18 +47,10 @@ final class PodWarnings {
     return warnings;
   }
 
-  static boolean isUnmaintained(String image) {
-    return UNMAINTAINED.matcher(image).matches();
-  }
-
-  private static String unmaintained(String image, OperatorConfig config) {
-    return "spec.storage.managed: the image %s has CVE-2025-62506 and gets no more fixes; %s"
-        .formatted(
-            image,
-            image.equals(config.minioImage())
-                ? "remove managed.minioImage from the operator's values"
-                : "to restart the object store with %s, set spec.storage.managed.podTemplate: {}"
-                    .formatted(config.minioImage()));
+  private static String unmaintained(String image) {
+    return ("spec.storage.managed: the image %s has CVE-2025-62506 and gets no more fixes; remove it"
+            + " from the operator's managed.minioImage and from the podTemplate")
+        .formatted(image);
   }
 
   private static Optional<PodSpec> pod(ObservedObjects objects, String name) {

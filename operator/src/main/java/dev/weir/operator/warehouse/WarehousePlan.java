@@ -65,10 +65,7 @@ record WarehousePlan(
   /** Builds the desired objects, whose pods restart when one of the generated Secrets changes. */
   List<HasMetadata> desired(List<Secret> secrets, WarehouseRestore restore) {
     List<HasMetadata> all = recovery.instruct(model.names(), WarehouseObjects.of(model));
-    List<HasMetadata> desired =
-        new SecretRestarts(model.names(), secrets)
-            .annotate(restore.withoutServers(all, observed), observed);
-    DeferredRestarts.apply(model.warehouse(), desired, observed);
-    return desired;
+    return new SecretRestarts(model.names(), secrets)
+        .annotate(restore.withoutServers(all, observed), observed);
   }
 }

@@ -330,60 +330,16 @@ class WarehousePodsTest {
   }
 
   @Test
-  void shouldNotRestartTheManagedServicesOfAnEarlierRelease() {
-    Warehouse warehouse = warehouse(ALL_COMPONENTS + "image: {pullSecretRefs: [{name: registry}]}");
-    List<HasMetadata> running = ofEarlierRelease(warehouse, 1);
+  void shouldWarnOfAnUnmaintainedObjectStore() {
+    Warehouse warehouse =
+        warehouse(
+            "storage: {managed: {podTemplate: {spec: {containers: [{name: main, image: '%s'}]}}}}"
+                .formatted(FORMER_IMAGE));
 
-    List<HasMetadata> upgraded = upgrade(warehouse, running);
-
-    assertThat(pods(upgraded)).containsAllEntriesOf(pods(running));
-    assertThat(warnings(warehouse, DEFAULTS, upgraded))
+    assertThat(warnings(warehouse, DEFAULTS, objects(warehouse, DEFAULTS)))
         .singleElement()
         .asString()
-        .contains(FORMER_IMAGE, "CVE-2025-62506", "spec.storage.managed.podTemplate: {}");
-  }
-
-  @Test
-  void shouldUpdateAManagedServiceThatIsDownOrChanged() {
-    Warehouse before = warehouse("storage: {managed: {pod: {nodeSelector: {disk: ssd}}}}");
-    for (String spec :
-        List.of(
-            "storage: {managed: {pod: {nodeSelector: {disk: ssd}}, podTemplate: {}}}",
-            "storage: {managed: {pod: {nodeSelector: {disk: ssd}, labels: {a: b}}}}",
-            "storage: {managed: {}}")) {
-      assertThat(
-              main(pods(upgrade(warehouse(spec), ofEarlierRelease(before, 1))).get("storage"))
-                  .getImage())
-          .as(spec)
-          .isEqualTo(OperatorConfig.MINIO_IMAGE_DEFAULT);
-    }
-    assertThat(upgrade(before, ofEarlierRelease(before, 0))).isEqualTo(objects(before, DEFAULTS));
-  }
-
-  private static List<HasMetadata> upgrade(Warehouse warehouse, List<HasMetadata> running) {
-    List<HasMetadata> desired = objects(warehouse, DEFAULTS);
-    DeferredRestarts.apply(warehouse, desired, ObservedObjects.of(running));
-    return desired;
-  }
-
-  /** Returns the StatefulSets of the managed services as released versions built them. */
-  private static List<HasMetadata> ofEarlierRelease(Warehouse warehouse, int ready) {
-    List<HasMetadata> sets = new ArrayList<>();
-    for (HasMetadata object : objects(warehouse, DEFAULTS)) {
-      if (object instanceof StatefulSet set && !set.getMetadata().getName().equals("lake-meta")) {
-        PodTemplateSpec pod = set.getSpec().getTemplate();
-        pod.getMetadata().getAnnotations().clear();
-        pod.getSpec().getImagePullSecrets().clear();
-        pod.getSpec().getInitContainers().removeIf(init -> init.getName().equals("ownership"));
-        if (main(pod).getName().equals("storage")) {
-          main(pod).setImage(FORMER_IMAGE);
-          pod.getSpec().getInitContainers().getFirst().setImage(FORMER_IMAGE);
-        }
-        set.setStatus(new StatefulSetStatusBuilder().withReadyReplicas(ready).build());
-        sets.add(set);
-      }
-    }
-    return sets;
+        .contains(FORMER_IMAGE, "CVE-2025-62506");
   }
 
   @Test
