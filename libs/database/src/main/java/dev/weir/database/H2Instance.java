@@ -4,8 +4,6 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.database.jdbc.DatabaseKind;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceListener;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,7 +15,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.zip.ZipOutputStream;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
@@ -110,22 +107,6 @@ final class H2Instance implements AutoCloseable {
         store.closeImmediately();
       }
       throw DbException.toSQLException(e);
-    }
-  }
-
-  /**
-   * Copies the file, which has every acknowledged commit, into a ZIP file. Unlike {@code BACKUP
-   * TO}, this stores no pending changes first, so it needs no {@link WriterPermit}.
-   */
-  static void backUp(Connection connection, Path zip) throws SQLException {
-    Database database = session(connection).getDatabase();
-    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
-      // Each backup suspends the reuse of space and then restores it, so they must not overlap.
-      synchronized (database.getLobSyncObject()) {
-        database.getStore().getMvStore().getFileStore().backup(out);
-      }
-    } catch (IOException e) {
-      throw DbException.convertIOException(e, zip.toString()).getSQLException();
     }
   }
 

@@ -13,7 +13,6 @@ import dev.weir.database.jdbc.PostgresConnections;
 import dev.weir.database.jdbc.ServerConnections;
 import dev.weir.database.jdbc.ServerMonitor;
 import io.agroal.api.AgroalDataSource;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -253,28 +252,6 @@ public final class MetadataDatabase implements AutoCloseable {
     }
     return (embedded != null ? embedded.pool() : Objects.requireNonNull(dataSource))
         .getConnection();
-  }
-
-  /**
-   * Backs up the embedded database while it is in use. The backup includes all previously committed
-   * transactions.
-   *
-   * @param zip the file to create
-   * @throws WeirException STATEMENT_NOT_SUPPORTED if the database is not embedded
-   */
-  public void backUp(Path zip) {
-    if (kind != DatabaseKind.H2) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "The metadata database runs on a separate server, so Weir cannot back it up.",
-          "Use the database's own backup tools, such as pg_dump or mysqldump.");
-    }
-    boolean unused =
-        transact(
-            connection -> {
-              H2Instance.backUp(connection, zip);
-              return true;
-            });
   }
 
   @Override

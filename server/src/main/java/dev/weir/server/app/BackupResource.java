@@ -59,14 +59,13 @@ public final class BackupResource {
       @Context ContainerRequestContext request,
       @Parameter(hidden = true) @QueryParam("format") @Nullable String format) {
     requireAdmin(request);
-    // The CLI of an earlier release specifies no format.
-    if (format != null && !format.equals("2")) {
+    if (!"2".equals(format)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "This server does not support the requested backup format.",
           "Use the CLI of the server's release.");
     }
-    StreamingOutput zip = out -> BackupSnapshotWriter.write(node.get(), format == null, out);
+    StreamingOutput zip = out -> BackupSnapshotWriter.write(node.get(), out);
     return Response.ok(zip, ZIP).build();
   }
 

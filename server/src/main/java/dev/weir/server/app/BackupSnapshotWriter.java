@@ -17,8 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /**
  * Writes a point-in-time snapshot of a standalone node while it keeps running; see {@link
@@ -27,12 +25,7 @@ import java.util.zip.ZipInputStream;
 final class BackupSnapshotWriter {
   private BackupSnapshotWriter() {}
 
-  /**
-   * Writes the snapshot.
-   *
-   * @param formatOne whether the reader is the CLI of an earlier release, which needs the H2 file
-   */
-  static void write(StandaloneNode node, boolean formatOne, OutputStream out) throws IOException {
+  static void write(StandaloneNode node, OutputStream out) throws IOException {
     DataDirectory folder = node.folder();
     SnapshotWriter snapshot = new SnapshotWriter(out, node.store());
     for (Path file : List.of(folder.versionFile(), folder.tokenFile())) {
@@ -41,19 +34,12 @@ final class BackupSnapshotWriter {
     addResources(folder, snapshot);
     node.metadata().flush();
     try (ScratchDirectory scratch = ScratchDirectory.create(folder.scratch())) {
-      if (formatOne) {
-        addDatabaseFiles(node, scratch.path().resolve("database.zip"), snapshot);
-      } else {
-        snapshot.addDatabase(node.metadata().database(), scratch);
-        snapshot.addStoreSettings();
-      }
+      snapshot.addDatabase(node.metadata().database(), scratch);
+      snapshot.addStoreSettings();
     }
     MetaNode.CatalogBackup meta = node.metaNode().backUp();
     snapshot.add(Backup.META_STATE, new ByteArrayInputStream(meta.state()));
-    if (!formatOne) {
-      snapshot.addCatalogId(
-          ExportedState.parse(new ByteArrayInputStream(meta.state())).catalogId());
-    }
+    snapshot.addCatalogId(ExportedState.parse(new ByteArrayInputStream(meta.state())).catalogId());
     snapshot.finish(meta.keys(), meta.incomplete(), key -> Optional.empty());
   }
 
@@ -78,16 +64,6 @@ final class BackupSnapshotWriter {
     } catch (NoSuchFileException removed) {
       // The file was deleted after the directory was listed, so leave it out of the backup.
       return;
-    }
-  }
-
-  private static void addDatabaseFiles(StandaloneNode node, Path zip, SnapshotWriter snapshot)
-      throws IOException {
-    node.metadata().database().backUp(zip);
-    try (ZipInputStream files = new ZipInputStream(Files.newInputStream(zip))) {
-      for (ZipEntry file = files.getNextEntry(); file != null; file = files.getNextEntry()) {
-        snapshot.add("db/" + Path.of(file.getName()).getFileName(), files);
-      }
     }
   }
 }

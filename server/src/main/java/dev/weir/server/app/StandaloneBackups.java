@@ -44,7 +44,7 @@ public final class StandaloneBackups {
     @Override
     public InputStream snapshot() throws IOException {
       try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(zip))) {
-        BackupSnapshotWriter.write(node, false, out);
+        BackupSnapshotWriter.write(node, out);
       }
       return new BufferedInputStream(Files.newInputStream(zip));
     }

@@ -225,7 +225,7 @@ class AzureWarehouseIT {
       @Override
       public InputStream snapshot() throws IOException {
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
-        BackupSnapshotWriter.write(local.node(), false, zip);
+        BackupSnapshotWriter.write(local.node(), zip);
         return new ByteArrayInputStream(zip.toByteArray());
       }
 

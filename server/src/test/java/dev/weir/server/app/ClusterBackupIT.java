@@ -1,5 +1,7 @@
 package dev.weir.server.app;
 
+import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.json.JsonMappers;
 import static dev.weir.contracts.backup.BackupEnvironment.ID;
 import static dev.weir.contracts.backup.BackupEnvironment.KEEP;
 import static dev.weir.contracts.backup.BackupEnvironment.OWNER;
@@ -10,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.backup.BackupResult;
 import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -38,6 +41,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -49,6 +53,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterAll;
@@ -88,7 +96,7 @@ class ClusterBackupIT {
     try (TestingLocal local = new TestingLocal(temp.resolve("first"))) {
       fill(local);
       adaToken = createToken(local.node().meta(), "ada");
-      assertSuccess(backUp(local, backups, false));
+      assertSuccess(backUp(local, backups));
       audit = auditIds(local.node().metadata().database());
     }
     String id;
@@ -146,7 +154,7 @@ class ClusterBackupIT {
     List<String> audit;
     try (TestingLocal local = new TestingLocal(temp.resolve("first"))) {
       fill(local);
-      assertSuccess(backUp(local, backups, false));
+      assertSuccess(backUp(local, backups));
       audit = auditIds(local.node().metadata().database());
     }
 
@@ -183,7 +191,7 @@ class ClusterBackupIT {
       log.append("c", 2, "{'id':1,'v':4}", "{'id':2,'v':1}");
       streams.records().put("test", "a", "{}", MetaRecords.ABSENT);
       installation = streams.records().installationId();
-      assertSuccess(backUp(local, backups, false));
+      assertSuccess(backUp(local, backups));
     }
 
     String id;
@@ -245,9 +253,9 @@ class ClusterBackupIT {
     Backup damaged;
     try (TestingLocal local = new TestingLocal(temp.resolve("first"))) {
       fill(local);
-      old = read(backups, backUp(local, backups, true).id());
+      old = backUpInFormatOne(local, backups);
       local.run("INSERT INTO orders VALUES (100)");
-      damaged = read(backups, backUp(local, backups, false).id());
+      damaged = read(backups, backUp(local, backups).id());
     }
     assertThat(old.format()).isEqualTo(1);
     String newFile =
@@ -354,15 +362,62 @@ class ClusterBackupIT {
     local.node().store().put("connections/crm.json", settings, PutCondition.NONE);
   }
 
-  private static BackupResult backUp(TestingLocal local, StorageConfig.S3 to, boolean formatOne)
-      throws Exception {
+  /** Format 1 has the files of H2 instead of a dump. */
+  private Backup backUpInFormatOne(TestingLocal local, StorageConfig.S3 to) throws Exception {
+    Path h2 = temp.resolve("h2.zip");
+    update(local.node().metadata().database(), "BACKUP TO '" + h2 + "'");
+    ByteArrayOutputStream merged = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(merged)) {
+      copyEntries(Files.readAllBytes(h2), "db/", out);
+      copyEntries(snapshotOf(local), "", out);
+    }
+    Backup both = read(to, backUp(local, to, merged::toByteArray).id());
+    List<Backup.File> files =
+        both.files().stream().filter(file -> !file.path().equals(Backup.DATABASE_DUMP)).toList();
+    String manifest =
+        JsonMappers.STRICT.writeValueAsString(
+            new Backup(1, both.id(), files, both.source(), null, List.of()));
+    String prefix = "backups/" + both.id() + ".";
+    try (ObjectStore bucket = open(to)) {
+      bucket.delete(
+          ObjectListing.list(bucket, "backups/").keySet().stream()
+              .filter(key -> key.startsWith(prefix))
+              .toList());
+      bucket.put(
+          prefix + Sha256.hex(manifest).substring(0, 16) + ".json",
+          manifest.getBytes(StandardCharsets.UTF_8),
+          PutCondition.NONE);
+    }
+    return read(to, both.id());
+  }
+
+  private static void copyEntries(byte[] zip, String prefix, ZipOutputStream out)
+      throws IOException {
+    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        out.putNextEntry(new ZipEntry(prefix + entry.getName()));
+        in.transferTo(out);
+      }
+    }
+  }
+
+  private static byte[] snapshotOf(TestingLocal local) {
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    UncheckedIo.run(() -> BackupSnapshotWriter.write(local.node(), zip));
+    return zip.toByteArray();
+  }
+
+  private static BackupResult backUp(TestingLocal local, StorageConfig.S3 to) throws Exception {
+    return backUp(local, to, () -> snapshotOf(local));
+  }
+
+  private static BackupResult backUp(
+      TestingLocal local, StorageConfig.S3 to, Supplier<byte[]> snapshot) throws Exception {
     BackupSource source =
         new BackupSource() {
           @Override
-          public InputStream snapshot() throws IOException {
-            ByteArrayOutputStream zip = new ByteArrayOutputStream();
-            BackupSnapshotWriter.write(local.node(), formatOne, zip);
-            return new ByteArrayInputStream(zip.toByteArray());
+          public InputStream snapshot() {
+            return new ByteArrayInputStream(snapshot.get());
           }
 
           @Override

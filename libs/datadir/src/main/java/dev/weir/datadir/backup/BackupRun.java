@@ -135,9 +135,13 @@ public final class BackupRun {
               + " references files outside of its location. Those files were not copied with the"
               + " table.");
     }
-    // The server of an earlier release returns its H2 file instead of a dump.
-    boolean dumped = files.stream().anyMatch(file -> file.path().equals(Backup.DATABASE_DUMP));
-    return new Backup(dumped ? Backup.FORMAT : 1, id, files, request.source(), catalogId, warnings);
+    if (files.stream().noneMatch(file -> file.path().equals(Backup.DATABASE_DUMP))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The server does not support this backup format.",
+          "Use the CLI of the server's release.");
+    }
+    return new Backup(Backup.FORMAT, id, files, request.source(), catalogId, warnings);
   }
 
   private BackupResult finish(Backup backup, Set<String> missing) throws IOException {
