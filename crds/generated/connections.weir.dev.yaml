@@ -360,10 +360,6 @@ spec:
                   - type
                   type: object
                 type: array
-              lastCheckTime:
-                description: Deprecated and no longer set. The `Ready` condition shows
-                  since when the database has been reachable.
-                type: string
               lastError:
                 description: Message of the most recent error.
                 type: string

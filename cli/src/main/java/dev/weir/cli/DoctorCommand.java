@@ -38,7 +38,7 @@ final class DoctorCommand implements Callable<Integer> {
   private static final int PORT_MAX = 65_535;
   private static final long MEMORY_BYTES_MIN = 2_000_000_000L;
 
-  @Mixin LocalServerOptions target;
+  @Mixin DataDirectoryOption target;
   @Spec CommandSpec spec;
 
   @Option(

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 final class DownCommand implements Callable<Integer> {
   private static final int STOP_TIMEOUT_SECONDS = 60;
 
-  @Mixin LocalServerOptions target;
+  @Mixin DataDirectoryOption target;
 
   @Override
   public Integer call() throws Exception {

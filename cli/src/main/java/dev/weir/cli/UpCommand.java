@@ -32,7 +32,7 @@ final class UpCommand implements Callable<Integer> {
   private static final int DEFAULT_PORT = 7400;
   private static final int FLIGHT_PORT_OFFSET = 10;
 
-  @Mixin LocalServerOptions target;
+  @Mixin DataDirectoryOption target;
   @Spec CommandSpec spec;
 
   @Option(

@@ -19,10 +19,6 @@ public record ConnectionStatus(
     @JsonPropertyDescription("Product name and version that the database reports.")
         @Nullable String serverVersion,
     @JsonPropertyDescription("Number of external tables in the catalog.") @Nullable Long tables,
-    @JsonPropertyDescription(
-            "Deprecated and no longer set. The `Ready` condition shows since when the database "
-                + "has been reachable.")
-        @Nullable String lastCheckTime,
     @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 

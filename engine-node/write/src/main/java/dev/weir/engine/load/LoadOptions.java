@@ -61,14 +61,12 @@ public record LoadOptions(
     XLSX
   }
 
-  /** Aliases for options, as used by other SQL engines and earlier Weir versions. */
+  /** Aliases for options, as DuckDB names them. */
   private static final Map<String, FileOption> ALIASES =
       Map.of(
           "delim", FileOption.DELIMITER,
           "sep", FileOption.DELIMITER,
-          "nullstr", FileOption.NULL,
-          "key_column", FileOption.GENERATE_KEY,
-          "rejects", FileOption.ON_ERROR);
+          "nullstr", FileOption.NULL);
 
   /**
    * Parses options given in the syntax of any client.
@@ -91,10 +89,6 @@ public record LoadOptions(
     Map<FileOption, String> text = new EnumMap<>(FileOption.class);
     for (Map.Entry<String, String> given : options.entrySet()) {
       String value = given.getValue();
-      if (given.getKey().equalsIgnoreCase("mode")) {
-        replace = choice("mode", value, "append", "replace");
-        continue;
-      }
       FileOption option = option(given.getKey(), tool);
       switch (option) {
         case FORMAT -> format = format(value);

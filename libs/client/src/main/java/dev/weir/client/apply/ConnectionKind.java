@@ -46,7 +46,7 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
     String server = found.path(0).asText();
     long tables = found.path(1).asLong();
     return ApplyOutcome.asSpecified(
-        new ConnectionStatus(List.of(), null, name, server, tables, null, null),
+        new ConnectionStatus(List.of(), null, name, server, tables, null),
         server + " with " + ApplyOutcome.count(tables, "table"));
   }
 
@@ -140,14 +140,13 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
       @Nullable Long generation,
       @Nullable String lastError) {
     return facts == null
-        ? new ConnectionStatus(conditions, generation, null, null, null, null, lastError)
+        ? new ConnectionStatus(conditions, generation, null, null, null, lastError)
         : new ConnectionStatus(
             conditions,
             generation,
             facts.catalogName(),
             facts.serverVersion(),
             facts.tables(),
-            null,
             lastError);
   }
 

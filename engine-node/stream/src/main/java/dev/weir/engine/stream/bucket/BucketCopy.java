@@ -37,8 +37,7 @@ public final class BucketCopy {
    */
   public static void check(BucketSettings settings) {
     for (String name : settings.options().keySet()) {
-      if (name.equalsIgnoreCase("mode")
-          || FileOption.find(name).filter(REFUSED::contains).isPresent()) {
+      if (FileOption.find(name).filter(REFUSED::contains).isPresent()) {
         throw new WeirException(
             ErrorCode.INVALID_RESOURCE,
             "bucket.options: a stream does not accept " + name,
