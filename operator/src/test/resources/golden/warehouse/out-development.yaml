@@ -1359,28 +1359,6 @@ spec:
     app.kubernetes.io/component: "compute"
 ---
 apiVersion: "v1"
-kind: "ConfigMap"
-metadata:
-  labels:
-    app.kubernetes.io/name: "weir"
-    app.kubernetes.io/instance: "local"
-    app.kubernetes.io/component: "gateway"
-    app.kubernetes.io/managed-by: "weir-operator"
-    weir.dev/owner-kind: "Warehouse"
-    weir.dev/warehouse: "local"
-  name: "local-clusters"
-  namespace: "default"
-  ownerReferences:
-  - apiVersion: "weir.dev/v1alpha1"
-    kind: "Warehouse"
-    blockOwnerDeletion: true
-    controller: true
-    name: "local"
-    uid: "00000000-0000-0000-0000-000000000001"
-data:
-  names: ""
----
-apiVersion: "v1"
 kind: "Service"
 metadata:
   labels:
@@ -1586,8 +1564,6 @@ spec:
           value: "local-gateway-all.default.svc:7450"
         - name: "WEIR_COMPUTE_NAME"
           value: "local-compute.default.svc"
-        - name: "WEIR_DEFAULT_CLUSTER"
-          value: "default"
         - name: "WEIR_STORAGE_ENDPOINT"
           value: "http://local-storage.default.svc:9000"
         - name: "WEIR_STORAGE_REGION"
@@ -1660,8 +1636,6 @@ spec:
           name: "parts"
         - mountPath: "/etc/weir/tls"
           name: "tls"
-        - mountPath: "/etc/weir/clusters"
-          name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
         - mountPath: "/etc/weir/database"
@@ -1709,9 +1683,6 @@ spec:
           - key: "tls.key"
             path: "tls.key"
           secretName: "local-parts-gateway"
-      - configMap:
-          name: "local-clusters"
-        name: "clusters"
       - name: "storage-credentials"
         secret:
           defaultMode: 288

@@ -1866,28 +1866,6 @@ spec:
     app.kubernetes.io/component: "compute"
 ---
 apiVersion: "v1"
-kind: "ConfigMap"
-metadata:
-  labels:
-    app.kubernetes.io/name: "weir"
-    app.kubernetes.io/instance: "team"
-    app.kubernetes.io/component: "gateway"
-    app.kubernetes.io/managed-by: "weir-operator"
-    weir.dev/owner-kind: "Warehouse"
-    weir.dev/warehouse: "team"
-  name: "team-clusters"
-  namespace: "data"
-  ownerReferences:
-  - apiVersion: "weir.dev/v1alpha1"
-    kind: "Warehouse"
-    blockOwnerDeletion: true
-    controller: true
-    name: "team"
-    uid: "00000000-0000-0000-0000-000000000003"
-data:
-  names: ""
----
-apiVersion: "v1"
 kind: "Service"
 metadata:
   labels:
@@ -2093,8 +2071,6 @@ spec:
           value: "team-gateway-all.data.svc:7450"
         - name: "WEIR_COMPUTE_NAME"
           value: "team-compute.data.svc"
-        - name: "WEIR_DEFAULT_CLUSTER"
-          value: "default"
         - name: "WEIR_STORAGE_ENDPOINT"
           value: "http://team-storage.data.svc:9000"
         - name: "WEIR_STORAGE_REGION"
@@ -2167,8 +2143,6 @@ spec:
           name: "parts"
         - mountPath: "/etc/weir/tls"
           name: "tls"
-        - mountPath: "/etc/weir/clusters"
-          name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
         - mountPath: "/etc/weir/database"
@@ -2218,9 +2192,6 @@ spec:
           - key: "tls.key"
             path: "tls.key"
           secretName: "team-parts-gateway"
-      - configMap:
-          name: "team-clusters"
-        name: "clusters"
       - name: "storage-credentials"
         secret:
           defaultMode: 288

@@ -727,28 +727,6 @@ spec:
     app.kubernetes.io/component: "compute"
 ---
 apiVersion: "v1"
-kind: "ConfigMap"
-metadata:
-  labels:
-    app.kubernetes.io/name: "weir"
-    app.kubernetes.io/instance: "lake"
-    app.kubernetes.io/component: "gateway"
-    app.kubernetes.io/managed-by: "weir-operator"
-    weir.dev/owner-kind: "Warehouse"
-    weir.dev/warehouse: "lake"
-  name: "lake-clusters"
-  namespace: "analytics"
-  ownerReferences:
-  - apiVersion: "weir.dev/v1alpha1"
-    kind: "Warehouse"
-    blockOwnerDeletion: true
-    controller: true
-    name: "lake"
-    uid: "00000000-0000-0000-0000-000000000002"
-data:
-  names: ""
----
-apiVersion: "v1"
 kind: "Service"
 metadata:
   labels:
@@ -982,8 +960,6 @@ spec:
           value: "lake-gateway-all.analytics.svc:7450"
         - name: "WEIR_COMPUTE_NAME"
           value: "lake-compute.analytics.svc"
-        - name: "WEIR_DEFAULT_CLUSTER"
-          value: "dashboards"
         - name: "WEIR_STORAGE_ENDPOINT"
           value: "https://s3.eu-central-1.amazonaws.com"
         - name: "WEIR_STORAGE_REGION"
@@ -1057,8 +1033,6 @@ spec:
           name: "parts"
         - mountPath: "/etc/weir/tls"
           name: "tls"
-        - mountPath: "/etc/weir/clusters"
-          name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
         - mountPath: "/etc/weir/database"
@@ -1108,9 +1082,6 @@ spec:
           - key: "tls.key"
             path: "tls.key"
           secretName: "lake-parts-gateway"
-      - configMap:
-          name: "lake-clusters"
-        name: "clusters"
       - name: "storage-credentials"
         secret:
           defaultMode: 288

@@ -105,8 +105,7 @@ public final class EngineNode implements AutoCloseable {
   public static EngineNode start(EngineConfig config, Dependencies dependencies) {
     EngineComponents components = startComponents(config, dependencies);
     ClusterDefinitions definitions =
-        new ClusterDefinitions(
-            config, new WarehouseSettingsCache(dependencies.meta()), name -> false);
+        new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()));
     return start(
         config,
         dependencies,

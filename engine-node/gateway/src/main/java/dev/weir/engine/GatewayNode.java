@@ -14,7 +14,6 @@ import dev.weir.engine.task.DemandSnapshot;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.trino.access.TrinoAccess;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * A node that accepts statements, serves cached results, dispatches queries and writes to compute
@@ -35,18 +34,13 @@ public final class GatewayNode implements AutoCloseable {
    * @param config the engine configuration; its admission and cluster settings apply only until the
    *     warehouse settings are stored in the meta service
    * @param access how to connect to compute nodes
-   * @param clusters tests whether a ComputeCluster exists; used only until the warehouse settings
-   *     are stored
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static GatewayNode start(
-      EngineConfig config,
-      EngineNode.Dependencies dependencies,
-      NodeAccess access,
-      Predicate<String> clusters) {
+      EngineConfig config, EngineNode.Dependencies dependencies, NodeAccess access) {
     EngineComponents components = EngineNode.startComponents(config, dependencies);
     ClusterDefinitions definitions =
-        new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()), clusters);
+        new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()));
     RemoteClusters remote =
         new RemoteClusters(
             config,

@@ -44,7 +44,7 @@ final class EngineSettings {
             config.sql().memory().orElseGet(() -> defaultMemory(role)));
     EngineConfig.Admission admission = defaults.admission();
     return defaults
-        .withCluster(role == Role.COMPUTE ? config.cluster().orElse("") : config.defaultCluster())
+        .withCluster(role == Role.COMPUTE ? config.cluster().orElse("") : defaults.cluster())
         .withSecretsFolder(settings.secrets().toString())
         .withAdmission(
             new EngineConfig.Admission(

@@ -54,13 +54,6 @@ public interface ServerConfig {
   Optional<String> cluster();
 
   /**
-   * The ComputeCluster for statements that specify none, until the warehouse settings are stored in
-   * meta.
-   */
-  @WithDefault("default")
-  String defaultCluster();
-
-  /**
    * The maximum duration of a statement, such as {@code 90s} or {@code 1h30m}. If a ComputeCluster
    * also sets a timeout, the shorter one applies. Defaults to 10 minutes.
    */

@@ -86,6 +86,10 @@ public final class ServerSettings {
     sources.forEach(unmapped::withSources);
     SmallRyeConfig raw = unmapped.build();
     List<String> problems = new ArrayList<>(findDrainProblems(raw));
+    if (raw.getConfigValue("weir.default-cluster").getValue() != null) {
+      problems.add(
+          "WEIR_DEFAULT_CLUSTER has been removed; set the Warehouse's spec.defaultComputeClusterRef instead");
+    }
     ServerSettings settings;
     try {
       settings = new ServerSettings(builder.build().getConfigMapping(ServerConfig.class));

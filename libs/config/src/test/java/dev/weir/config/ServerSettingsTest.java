@@ -210,6 +210,13 @@ class ServerSettingsTest {
   }
 
   @Test
+  void shouldRefuseARemovedVariableWithItsUpgradeStep() {
+    variables.put("WEIR_DEFAULT_CLUSTER", "etl");
+
+    assertInvalid("WEIR_DEFAULT_CLUSTER has been removed", "defaultComputeClusterRef");
+  }
+
+  @Test
   void shouldNameEveryVariableWithAValueOfTheWrongType() {
     variables.put(PodEnvironment.SQL_MEMORY, "much");
     variables.put(PodEnvironment.CACHE_STRATEGY, "EAGER");

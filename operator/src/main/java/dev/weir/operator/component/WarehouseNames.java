@@ -193,11 +193,6 @@ public record WarehouseNames(String namespace, String name) {
     return https(meta());
   }
 
-  /** Returns the name of the ConfigMap that lists the ComputeClusters for gateways. */
-  public String clusters() {
-    return name + "-clusters";
-  }
-
   /** Returns the name of the headless Service that resolves to the ready gateways. */
   public String gatewayPods() {
     return name + "-gateway-pods";

@@ -8,7 +8,6 @@ import dev.weir.crds.warehouse.WorkerSettings;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.pod.PodDefaults;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.ArrayList;
@@ -53,9 +52,7 @@ final class StatelessComponentObjects {
             .environment(PodEnvironment.META_TARGET, names.metaTarget())
             .environment(PodEnvironment.META_URL, names.metaUrl())
             .environment(PodEnvironment.GATEWAY_ALL_TARGET, names.gatewayAllTarget())
-            .environment(PodEnvironment.COMPUTE_NAME, names.computeName())
-            .environment(PodEnvironment.DEFAULT_CLUSTER, model.defaultCluster())
-            .configMapVolume("clusters", PodEnvironment.CLUSTERS_FOLDER, names.clusters());
+            .environment(PodEnvironment.COMPUTE_NAME, names.computeName());
     FlightObjects.addTo(pod, model.warehouse());
     PostgresEndpoint.addTo(pod, model.warehouse());
     pod.port("parts", PodEnvironment.INTERNAL_PORT)
@@ -66,14 +63,6 @@ final class StatelessComponentObjects {
     CachePodSettings.addToGateway(pod, model.warehouse());
     WeirPods.mountConnections(pod, model.warehouse());
     List<HasMetadata> objects = new ArrayList<>();
-    // Gateways normally read the cluster names from the meta service. This ConfigMap is the
-    // fallback for gateways of earlier releases, and for gateways that start before the names are
-    // stored there.
-    objects.add(
-        new ConfigMapBuilder()
-            .withMetadata(model.metadata(WarehouseNames.GATEWAY, names.clusters()))
-            .addToData(PodEnvironment.CLUSTER_NAMES_FILE, String.join("\n", model.clusters()))
-            .build());
     objects.add(
         Services.headlessReady(
             model.metadata(WarehouseNames.GATEWAY, names.gatewayPods()),

@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
-import java.util.List;
 
 /**
  * The inputs from which the objects of a Warehouse are built. Immutable; created for each
@@ -22,8 +21,6 @@ import java.util.List;
  *
  * @param warehouse the stored resource
  * @param config the operator's configuration
- * @param defaultCluster the ComputeCluster for statements that specify none
- * @param clusters the sorted names of all ComputeClusters
  * @param metaReplicas the current number of meta pods, which exceeds the desired number while the
  *     group is shrinking
  * @param metaFounded whether the meta group exists
@@ -32,8 +29,6 @@ import java.util.List;
 record WarehouseModel(
     Warehouse warehouse,
     OperatorConfig config,
-    String defaultCluster,
-    List<String> clusters,
     int metaReplicas,
     boolean metaFounded,
     int workers) {

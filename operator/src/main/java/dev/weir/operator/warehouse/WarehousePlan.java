@@ -45,8 +45,6 @@ record WarehousePlan(
         new WarehouseModel(
             warehouse,
             config,
-            settings.getDefaultCluster(),
-            clusters.stream().map(cluster -> cluster.getMetadata().getName()).sorted().toList(),
             recovery.membership().replicas(),
             recovery.membership().founded(),
             workers);

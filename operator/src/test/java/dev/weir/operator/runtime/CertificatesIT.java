@@ -104,7 +104,7 @@ class CertificatesIT {
     client
         .configMaps()
         .inNamespace(namespace)
-        .withName("local-clusters")
+        .withName("local-meta-group")
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"metadata\":{\"annotations\":{\"test/later\":\"" + after + "\"}}}");

@@ -103,7 +103,7 @@ class IssuerIT {
         client
             .configMaps()
             .inNamespace(namespace)
-            .withName("issued-clusters")
+            .withName("issued-meta-group")
             .edit(
                 map -> {
                   map.getMetadata().setAnnotations(Map.of("test/touched", "yes"));

@@ -47,22 +47,12 @@ public final class GoldenState {
    */
   public static List<HasMetadata> initialObjects(String golden, Warehouse stored) {
     Warehouse inFile = GoldenYaml.in("warehouse", golden, Warehouse.class);
-    String defaultCluster =
-        inFile.getSpec().defaultComputeClusterRef() == null
-            ? "default"
-            : inFile.getSpec().defaultComputeClusterRef().name();
     int members = inFile.getSpec().meta().replicas();
     // WarehouseObjectsTest proves that the golden file matches the objects built from this
     // resource.
     assertThat(inFile.getSpec()).isEqualTo(stored.getSpec());
     return WarehouseObjects.of(
-        TestingWarehouseModels.of(
-            stored,
-            TestingConfig.withoutLeaderElection(),
-            defaultCluster,
-            List.of(),
-            members,
-            false));
+        TestingWarehouseModels.of(stored, TestingConfig.withoutLeaderElection(), members, false));
   }
 
   /**

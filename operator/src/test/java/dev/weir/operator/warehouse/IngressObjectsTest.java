@@ -56,8 +56,7 @@ class IngressObjectsTest {
             Warehouse.class);
     List<HasMetadata> objects =
         IngressObjects.of(
-            TestingWarehouseModels.of(
-                warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false));
+            TestingWarehouseModels.of(warehouse, TestingConfig.withoutLeaderElection(), 1, false));
     return objects.getFirst().getMetadata().getAnnotations();
   }
 }

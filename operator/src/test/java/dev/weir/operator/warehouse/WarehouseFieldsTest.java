@@ -28,13 +28,7 @@ class WarehouseFieldsTest {
     WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, List.of());
     int members = MembershipPlan.of(spec.meta().replicas(), 0, false, Map.of()).replicas();
     WarehouseModel model =
-        TestingWarehouseModels.of(
-            warehouse,
-            TestingConfig.withoutLeaderElection(),
-            settings.getDefaultCluster(),
-            List.of(),
-            members,
-            false);
+        TestingWarehouseModels.of(warehouse, TestingConfig.withoutLeaderElection(), members, false);
     return List.of(
         WarehouseObjects.of(model),
         HttpRoutes.of(model),

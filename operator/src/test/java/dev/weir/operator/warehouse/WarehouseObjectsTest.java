@@ -18,23 +18,17 @@ class WarehouseObjectsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "development, default, 1, false",
-    "production, dashboards, 3, true",
-    "managed, default, 3, true",
+    "development, 1, false",
+    "production, 3, true",
+    "managed, 3, true",
   })
-  void shouldBuildTheObjectsOfTheGoldenFile(
-      String name, String defaultCluster, int metaReplicas, boolean founded) {
+  void shouldBuildTheObjectsOfTheGoldenFile(String name, int metaReplicas, boolean founded) {
     Warehouse warehouse = GoldenYaml.in(FOLDER, name, Warehouse.class);
 
     List<HasMetadata> objects =
         WarehouseObjects.of(
             TestingWarehouseModels.of(
-                warehouse,
-                TestingConfig.withoutLeaderElection(),
-                defaultCluster,
-                List.of(),
-                metaReplicas,
-                founded));
+                warehouse, TestingConfig.withoutLeaderElection(), metaReplicas, founded));
 
     GoldenYaml.check(FOLDER, name, objects);
   }
@@ -43,8 +37,7 @@ class WarehouseObjectsTest {
   void shouldGenerateDistinctSecretsOf256RandomBits() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        TestingWarehouseModels.of(
-            warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
+        TestingWarehouseModels.of(warehouse, TestingConfig.withoutLeaderElection(), 1, false);
 
     for (WarehouseSecrets.GeneratedSecret desired : WarehouseSecrets.specs(warehouse)) {
       Secret one = WarehouseSecrets.generate(model, desired);
@@ -64,8 +57,7 @@ class WarehouseObjectsTest {
   void shouldNotApplySecretData() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        TestingWarehouseModels.of(
-            warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
+        TestingWarehouseModels.of(warehouse, TestingConfig.withoutLeaderElection(), 1, false);
 
     assertThat(WarehouseSecrets.metadata(model))
         .hasSize(5)

@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
@@ -71,8 +70,7 @@ class WarehousePodsTest {
   }
 
   private static List<HasMetadata> objects(Warehouse warehouse, OperatorConfig config) {
-    return WarehouseObjects.of(
-        TestingWarehouseModels.of(warehouse, config, "default", List.of(), 1, true));
+    return WarehouseObjects.of(TestingWarehouseModels.of(warehouse, config, 1, true));
   }
 
   /** Returns the pod templates by component. */
@@ -209,8 +207,7 @@ class WarehousePodsTest {
       String image, String expected, String version) {
     Warehouse warehouse = warehouse("worker: {}\nimage: " + image);
 
-    WarehouseModel model =
-        TestingWarehouseModels.of(warehouse, PINNED, "default", List.of(), 1, true);
+    WarehouseModel model = TestingWarehouseModels.of(warehouse, PINNED, 1, true);
 
     Map<String, PodTemplateSpec> pods = pods(WarehouseObjects.of(model));
     assertThat(List.of("meta", "gateway", "web", "worker"))

@@ -168,14 +168,7 @@ public final class PodProcess implements ProcessComponents {
             new NodeAccess(
                 transports.token(),
                 transports.tls(),
-                settings.config().compute().name().orElse("")),
-            name ->
-                name.equals(config.cluster())
-                    || settings
-                        .mounts()
-                        .read(PodEnvironment.CLUSTERS_FOLDER, PodEnvironment.CLUSTER_NAMES_FILE)
-                        .lines()
-                        .anyMatch(name::equals));
+                settings.config().compute().name().orElse("")));
     gatewayNode = node;
     return node.engine();
   }

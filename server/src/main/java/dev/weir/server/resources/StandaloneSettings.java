@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the settings of the applied Warehouse and ComputeClusters in the meta service, as the
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * The same rule applies to ComputeClusters that have the same name. Thread-safe.
  */
 final class StandaloneSettings {
-  private static final String DEFAULT_CLUSTER = "default";
   private static final Set<String> KINDS =
       Set.of(Kind.WAREHOUSE.text(), Kind.COMPUTE_CLUSTER.text());
 
@@ -74,7 +72,7 @@ final class StandaloneSettings {
         warehouse = candidate;
       }
     }
-    put(settings(warehouse, clusters));
+    put(WarehouseSettingsFactory.standalone(warehouse, clusters.values()));
     Set<String> effective =
         new HashSet<>(clusters.values().stream().map(StandaloneSettings::uid).toList());
     if (warehouse != null) {
@@ -92,22 +90,6 @@ final class StandaloneSettings {
       deleted.remove(uid(resource));
       throw e;
     }
-  }
-
-  /**
-   * Builds the warehouse settings. If the Warehouse specifies no default cluster, a cluster named
-   * "default" is chosen. Earlier releases ran queries on that cluster, and the resources that they
-   * stored have no creation time by which to choose one.
-   */
-  private static WarehouseSettings settings(
-      @Nullable Warehouse warehouse, Map<String, ComputeCluster> clusters) {
-    WarehouseSettings settings = WarehouseSettingsFactory.standalone(warehouse, clusters.values());
-    boolean named = warehouse != null && warehouse.getSpec().defaultComputeClusterRef() != null;
-    return !named
-            && clusters.containsKey(DEFAULT_CLUSTER)
-            && !clusters.get(DEFAULT_CLUSTER).getSpec().runsTrino()
-        ? settings.toBuilder().setDefaultCluster(DEFAULT_CLUSTER).build()
-        : settings;
   }
 
   private void put(WarehouseSettings settings) {

@@ -14,6 +14,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
@@ -170,6 +171,12 @@ class ClusterLifecycleIT {
 
   @Test
   void shouldRejectUnknownClustersAndQueueForKnownOnes() throws Exception {
+    cluster.store(
+        WarehouseSettings.newBuilder()
+            .setDefaultCluster("default")
+            .addClusters(TestingCluster.definition("default"))
+            .addClusters(TestingCluster.definition("other"))
+            .build());
     QueryRequest plain = request("FROM range(1)");
     for (String name : List.of("nowhere", "other")) {
       QueryRequest named =

@@ -4,6 +4,7 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
@@ -101,6 +102,12 @@ class ClusterMaintenanceIT {
     try (ComputeNode first = cluster.compute("a");
         ComputeNode second = cluster.compute("b")) {
       // Given a transaction, and a query for a cluster without nodes
+      cluster.store(
+          WarehouseSettings.newBuilder()
+              .setDefaultCluster("default")
+              .addClusters(TestingCluster.definition("default"))
+              .addClusters(TestingCluster.definition("other"))
+              .build());
       IntStream.range(0, COMMITS).forEach(number -> commit());
       QueryHandle queued =
           cluster

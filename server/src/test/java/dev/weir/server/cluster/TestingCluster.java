@@ -141,10 +141,7 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
   /** Starts another gateway, which the caller must close. */
   GatewayNode newGateway(String name, CollectorRegistry registry) {
     return GatewayNode.start(
-        config(name),
-        surroundings(name, registry),
-        NodeAccess.plaintext(ComponentToken.of(TOKEN)),
-        cluster -> cluster.equals("other"));
+        config(name), surroundings(name, registry), NodeAccess.plaintext(ComponentToken.of(TOKEN)));
   }
 
   private ObjectStore hooked(ObjectStore plain) {

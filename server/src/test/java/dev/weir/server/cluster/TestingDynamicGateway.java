@@ -86,7 +86,7 @@ final class TestingDynamicGateway implements AutoCloseable {
     NodeAccess access = NodeAccess.plaintext(TestingRestWarehouse.TOKEN);
     engine =
         remote
-            ? GatewayNode.start(config, dependencies, access, name -> false).engine()
+            ? GatewayNode.start(config, dependencies, access).engine()
             : EngineNode.start(config, dependencies);
   }
 

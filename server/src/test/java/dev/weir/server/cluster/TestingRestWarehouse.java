@@ -239,8 +239,7 @@ final class TestingRestWarehouse implements AutoCloseable {
     return new Gateway(
         root.resolve("gateway-" + started.size()),
         (config, dependencies) ->
-            GatewayNode.start(config, dependencies, NodeAccess.plaintext(TOKEN), name -> false)
-                .engine());
+            GatewayNode.start(config, dependencies, NodeAccess.plaintext(TOKEN)).engine());
   }
 
   /** A gateway of the warehouse. */

@@ -11,7 +11,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterDefinitions {
   private final EngineConfig config;
   private final WarehouseSettingsCache settings;
-  private final Predicate<String> configured;
   private final ClusterAccess access;
 
-  /**
-   * Creates the definitions.
-   *
-   * @param configured tests whether a cluster exists; used only while the meta service has no
-   *     settings
-   */
-  public ClusterDefinitions(
-      EngineConfig config, WarehouseSettingsCache settings, Predicate<String> configured) {
+  public ClusterDefinitions(EngineConfig config, WarehouseSettingsCache settings) {
     this.config = config;
     this.settings = settings;
-    this.configured = configured;
     this.access = settings.clusterAccess();
   }
 
@@ -53,7 +43,7 @@ public final class ClusterDefinitions {
     if (requested == null || requested.isEmpty()) {
       return defaultName;
     }
-    if (find(stored, requested) != null || (!isStored(stored) && configured.test(requested))) {
+    if (find(stored, requested) != null) {
       return requested;
     }
     // The cluster name in this process's configuration is accepted even if no such ComputeCluster

@@ -93,9 +93,6 @@ public final class PodEnvironment {
   /** Name of the ComputeCluster that the node belongs to. Read by compute pods. */
   public static final String CLUSTER = "WEIR_CLUSTER";
 
-  /** Name of the ComputeCluster for statements that specify no cluster. Read by gateway pods. */
-  public static final String DEFAULT_CLUSTER = "WEIR_DEFAULT_CLUSTER";
-
   /**
    * Memory limit of the SQL engine in bytes; defaults to a fraction of the pod's memory. Read by
    * gateway and compute pods.
@@ -233,15 +230,6 @@ public final class PodEnvironment {
    * It holds the number of the attempt and the name of that member's pod.
    */
   public static final String META_RECOVERY_FILE = "recovery";
-
-  /**
-   * Directory that contains {@link #CLUSTER_NAMES_FILE}. The value is passed in a file because
-   * changing an environment variable recreates the pods. Read by gateway pods.
-   */
-  public static final String CLUSTERS_FOLDER = "/etc/weir/clusters";
-
-  /** File that lists the warehouse's ComputeClusters, one per line. */
-  public static final String CLUSTER_NAMES_FILE = "names";
 
   /**
    * Directory with the files {@code tls.crt}, {@code tls.key} and {@code ca.crt}, which are rotated
