@@ -203,7 +203,7 @@ spec:
                         ''tid'', ''hd''])'
                   sessionLifetime:
                     default: 12h
-                    description: Lifetime of a web app session; `0s` selects 30 days.
+                    description: Lifetime of a web app session; `0s` selects the default.
                       A change applies to later sign-ins.
                     maxLength: 32
                     minLength: 2

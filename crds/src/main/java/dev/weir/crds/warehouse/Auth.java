@@ -22,7 +22,7 @@ public record Auth(
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
         @Size(min = 2, max = 32)
         @JsonPropertyDescription(
-            "Lifetime of a web app session; `0s` selects 30 days. A change applies to "
+            "Lifetime of a web app session; `0s` selects the default. A change applies to "
                 + "later sign-ins.")
         String sessionLifetime) {
 

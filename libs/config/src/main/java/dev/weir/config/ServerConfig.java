@@ -378,7 +378,7 @@ public interface ServerConfig {
 
     /**
      * The maximum number of queued writes, and of queued queries while there is no ComputeCluster.
-     * Defaults to 200.
+     * Defaults to 1000.
      */
     OptionalInt queuedMax();
   }

@@ -1,7 +1,5 @@
 package dev.weir.server.app;
 
-import dev.weir.contracts.hash.Sha256;
-import dev.weir.contracts.json.JsonMappers;
 import static dev.weir.contracts.backup.BackupEnvironment.ID;
 import static dev.weir.contracts.backup.BackupEnvironment.KEEP;
 import static dev.weir.contracts.backup.BackupEnvironment.OWNER;
@@ -13,6 +11,8 @@ import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.backup.BackupResult;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.files.UncheckedIo;
+import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;

@@ -235,11 +235,11 @@ public record EngineConfig(
         folder.resolve("files"),
         folder.resolveSibling("secrets"),
         new SqlEngine(threads, memoryBytesMax, 20_000 * MIB),
-        new Admission(Math.max(4, threads), 200, Admission.TIMEOUT_MILLIS_DEFAULT),
+        new Admission(Math.max(4, threads), 1_000, Admission.TIMEOUT_MILLIS_DEFAULT),
         new Statement((int) MIB, 5_000, 200, 16),
         new Result(0, 4_000 * MIB, 16 * MIB, 20_000 * MIB, 3_600_000, 1_000),
         new Caches(
-            128 * MIB,
+            50_000_000,
             8 * MIB,
             CacheConfig.Backend.OBJECT_STORE.bytesMaxDefault(),
             64 * MIB,

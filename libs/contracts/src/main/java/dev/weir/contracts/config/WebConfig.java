@@ -32,8 +32,8 @@ public record WebConfig(
     List<IpNetwork> trustedProxies,
     Path secrets) {
 
-  /** Default session lifetime: 30 days. */
-  public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
+  /** The default of a Warehouse's {@code spec.auth.sessionLifetime}. */
+  public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 12L * 60 * 60 * 1000;
 
   public static final long SESSION_RECHECK_MILLIS_DEFAULT = 5_000;
 
