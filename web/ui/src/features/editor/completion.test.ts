@@ -1,4 +1,5 @@
 import { CompletionContext } from '@codemirror/autocomplete';
+import { StandardSQL, schemaCompletionSource } from '@codemirror/lang-sql';
 import { EditorState } from '@codemirror/state';
 import { QueryClient } from '@tanstack/react-query';
 import { describe, expect, it } from 'vitest';
@@ -6,6 +7,8 @@ import type { Catalog } from '../../api/types.ts';
 import { findColumn } from './columnValues.ts';
 import { SOURCES } from './dataCompletion.ts';
 import { type EditorScope, modelFieldsRequest, modelsRequest, savedQueriesRequest } from './editorScope.ts';
+import { completionSchema } from './editorSetup.ts';
+import { afterParsing } from './parsedCompletion.ts';
 import { comparedColumn, literalAt } from './valueSite.ts';
 
 const columns = (...names: string[]) => names.map((name) => ({ name, type: 'VARCHAR', nullable: true }));
@@ -93,6 +96,14 @@ describe('values', () => {
       "FROM people WHERE name = 'Berg' OR name = 'x'",
     ]);
   });
+});
+
+it('should complete the columns of a table after its name', async () => {
+  const doc = 'SELECT * FROM customers WHERE customers.c';
+  const source = schemaCompletionSource({ schema: completionSchema(catalog), defaultSchema: 'default' });
+  const state = EditorState.create({ doc, extensions: StandardSQL.language });
+  const result = await afterParsing(source)(new CompletionContext(state, doc.length, false));
+  expect(result?.options.map(({ label }) => label)).toEqual(['country', 'city']);
 });
 
 it('should complete models, their fields and their measures', async () => {

@@ -146,6 +146,22 @@ class UploadsIT {
   }
 
   @Test
+  void shouldOfferOnlyTheTargetsThatAUserMayLoad() {
+    admin.succeed("CREATE NAMESPACE inbox");
+    admin.succeed("CREATE TABLE inbox.parcels (id BIGINT)");
+    TestingApi loader = admin.asNewUser("parcel_loader", meta);
+
+    admin.succeed("GRANT SELECT ON inbox.parcels TO ROLE parcel_loader");
+    assertThat(targets(loader)).doesNotContain("inbox");
+
+    admin.succeed("GRANT INSERT ON inbox.parcels TO ROLE parcel_loader");
+    assertThat(targets(loader)).contains("\"inbox.parcels\"").doesNotContain("\"inbox\"");
+
+    admin.succeed("GRANT CREATE ON NAMESPACE inbox TO ROLE parcel_loader");
+    assertThat(targets(loader)).contains("\"inbox\"");
+  }
+
+  @Test
   void shouldRejectOversizedFileBeforeReceivingIt() throws Exception {
     String head =
         "POST /api/v1/uploads/default.huge?format=csv HTTP/1.1\r\n"
@@ -196,6 +212,10 @@ class UploadsIT {
         TestingApi.json(admin.post("/api/v1/queries", request.toString())).path("id").asText();
     admin.await(id);
     return TestingAccess.ok(admin.get("/api/v1/queries/" + id + "/rows")).path("rows");
+  }
+
+  private static String targets(TestingApi user) {
+    return TestingAccess.ok(user.get("/api/v1/upload-targets")).toString();
   }
 
   private static HttpResponse<String> send(TestingApi user, String target, String file) {
