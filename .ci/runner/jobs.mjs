@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { formatEntry, readLogs } from './log.mjs';
 import { execute } from './process.mjs';
 import { SLOTS } from './selection.mjs';
-import { excerpt, ofKind, resultLine } from './summary.mjs';
+import { excerpt, findStart, ofKind, resultLine } from './summary.mjs';
 
 /** One cause often fails many classes of a module. */
 const EXCERPTS_MAX = 3;
@@ -71,10 +71,13 @@ export async function runJob(job, results, print = console.log) {
   /** @param {string} name @param {Entry[]} entries @param {number} [seconds] */
   const report = (name, entries, seconds) => {
     print(resultLine(name, entries, seconds));
-    const failed = new Set(ofKind(entries, 'failed').map(({ suite }) => suite));
-    for (const suite of [...failed].slice(0, EXCERPTS_MAX)) {
-      const lines = excerpt(readFileSync(output, 'utf8').split('\n'), suite);
-      print([`--- ${suite}, from ${output}`, ...lines, '---'].join('\n'));
+    const failed = [...new Set(ofKind(entries, 'failed').map(({ suite }) => suite))];
+    if (failed.length === 0) return;
+    const lines = readFileSync(output, 'utf8').split('\n');
+    // The classes that follow a crash never start, and have no output of their own.
+    const ran = failed.filter((suite) => findStart(lines, suite) >= 0);
+    for (const suite of ran.length > 0 ? ran.slice(0, EXCERPTS_MAX) : failed.slice(0, 1)) {
+      print([`--- ${suite}, from ${output}`, ...excerpt(lines, suite), '---'].join('\n'));
     }
   };
   const waiting = new Set(job.modules);

@@ -63,6 +63,16 @@ test('a module prints one line, and only a failed class its output', async () =>
   assert.deepEqual(printed.slice(2).join().split('\n').slice(1, -1), maven.slice(4, 8));
 });
 
+test('a crash prints the output of its class, and none for the classes that never started', async () => {
+  const suites = ['AIT', 'BIT', 'CIT', 'DIT'];
+  const modules = [{ ...MODULE, suites, expected: suites }];
+  /** @type {string[]} */
+  const printed = [];
+  await run('', 'echo "[INFO] Running dev.weir.DIT"', modules, (text) => printed.push(text));
+  assert.equal(printed.length, 2);
+  assert.match(printed[1], /^--- DIT, /);
+});
+
 test('the standard tier finds no program of another tier', () => {
   const folder = mkdtempSync(join(tmpdir(), 'weir-runner-'));
   for (const name of ['psql', 'python3', 'tar']) writeFileSync(join(folder, name), '');

@@ -32,12 +32,16 @@ export function resultLine(name, entries, seconds = totalSeconds(ofKind(entries,
   return `${verdict.padEnd(5)}${name.padEnd(24)}${time.padStart(7)}  ${counts.join(', ')}`.trimEnd();
 }
 
+/** Returns the index of the line at which a class starts, or -1. @param {string[]} lines @param {string} suite */
+export const findStart = (lines, suite) =>
+  lines.findIndex((line) => line.endsWith(`Running dev.weir.${suite}`));
+
 /**
  * Returns the end of the output that a class printed, or else of all the output.
  * @param {string[]} lines Maven's output. @param {string} suite
  */
 export function excerpt(lines, suite) {
-  const start = lines.findIndex((line) => line.endsWith(`Running dev.weir.${suite}`));
+  const start = findStart(lines, suite);
   const result = lines.findIndex((line) => line.endsWith(` -- in dev.weir.${suite}`));
   // The stack traces follow the class's result.
   const next = lines.findIndex((line, i) => result >= 0 && i > result && line.startsWith('[INFO] '));
