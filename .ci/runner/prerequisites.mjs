@@ -1,7 +1,7 @@
 // The programs that the extended and long tiers need. The standard tier needs only the JDK and Node.js.
 /** @import { Tier } from './options.mjs' */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { read } from './project.mjs';
@@ -131,7 +131,7 @@ export function standardPath(directory, path = folders()) {
   rmSync(directory, { recursive: true, force: true });
   return path
     .map((folder, index) => {
-      const names = readdirSync(folder);
+      const names = globSync('*', { cwd: folder }); // Empty for a file or an unreadable directory.
       if (!names.some(isHidden)) return folder;
       const links = join(directory, String(index));
       mkdirSync(links, { recursive: true });
