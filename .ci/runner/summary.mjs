@@ -7,6 +7,7 @@ import { totalSeconds } from './selection.mjs';
 const SLOWEST = 5;
 const MESSAGE_LENGTH_MAX = 600;
 const EXCERPT_LINES_MAX = 150;
+const FRAMEWORK_FRAME = /^\tat (org\.junit\.|org\.apache\.maven\.|io\.quarkus\.test\.)/;
 
 /** @param {Entry[]} entries @param {Entry['kind']} kind */
 export const ofKind = (entries, kind) => entries.filter((entry) => entry.kind === kind);
@@ -45,7 +46,10 @@ export function excerpt(lines, suite) {
   const result = lines.findIndex((line) => line.endsWith(` -- in dev.weir.${suite}`));
   // The stack traces follow the class's result.
   const next = lines.findIndex((line, i) => result >= 0 && i > result && line.startsWith('[INFO] '));
-  return lines.slice(Math.max(start, 0), next < 0 ? undefined : next).slice(-EXCERPT_LINES_MAX);
+  return lines
+    .slice(Math.max(start, 0), next < 0 ? undefined : next)
+    .filter((line) => !FRAMEWORK_FRAME.test(line))
+    .slice(-EXCERPT_LINES_MAX);
 }
 
 /** @param {Entry[]} entries @param {Program[]} missing */
