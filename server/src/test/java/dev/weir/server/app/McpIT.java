@@ -116,8 +116,9 @@ class McpIT {
       assertThat(fail(user, tool, "{`dashboard`: `#-private`}"))
           .matches("(RESOURCE_NOT_FOUND|PERMISSION_DENIED).*");
     }
-    assertThat(ok(user.get("/api/v1/queries")).findValuesAsText("part"))
-        .containsExactly("mcp", "mcp");
+    assertThat(ok(user.get("/api/v1/queries")).findValues("origin"))
+        .extracting(origin -> origin.path("kind").asText())
+        .containsExactly("MCP", "MCP");
   }
 
   @Test

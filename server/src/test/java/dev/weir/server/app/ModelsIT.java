@@ -148,9 +148,9 @@ class ModelsIT {
     assertThat(drilled).hasSize(3);
     String query = "{`query`: " + ok(post(admin, "states/drill", byCustomer)).path("query") + "}";
     assertThat(rows("/api/v1/structured-queries/data", query)).isEqualTo(drilled);
-    assertThat(ok(admin.get("/api/v1/queries?limit=20")).findValuesAsText("part"))
-        .contains("states")
-        .doesNotContain("preview");
+    assertThat(ok(admin.get("/api/v1/queries?limit=20")).findValues("origin"))
+        .anyMatch(origin -> origin.path("part").asText().equals("states"))
+        .noneMatch(origin -> origin.path("kind").asText().equals("PREVIEW"));
 
     assertThat(post(admin, "states/csv", "{}").body()).contains("Other,", "Total,");
     assertThat(

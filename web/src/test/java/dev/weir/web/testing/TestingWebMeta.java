@@ -10,8 +10,6 @@ import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsResponse;
-import dev.weir.contracts.meta.v1.ListRecordsRequest;
-import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
@@ -19,7 +17,6 @@ import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceImplBase;
-import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Principal;
@@ -30,6 +27,7 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.testing.TestingEmptyRecords;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -66,15 +64,6 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
     }
   }
 
-  private static final class NoRecords extends MetaStreamServiceGrpc.MetaStreamServiceImplBase {
-    @Override
-    public void listRecords(
-        ListRecordsRequest request, StreamObserver<ListRecordsResponse> observer) {
-      observer.onNext(ListRecordsResponse.getDefaultInstance());
-      observer.onCompleted();
-    }
-  }
-
   public TestingWebMeta() {
     String name = InProcessServerBuilder.generateName();
     try {
@@ -82,7 +71,7 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
           InProcessServerBuilder.forName(name)
               .directExecutor()
               .addService(this)
-              .addService(new NoRecords())
+              .addService(new TestingEmptyRecords())
               .build();
       server.start();
     } catch (IOException e) {

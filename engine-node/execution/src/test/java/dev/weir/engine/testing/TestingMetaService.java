@@ -20,6 +20,7 @@ import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.testing.TestingEmptyRecords;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -59,7 +60,13 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   public TestingMetaService(String warehouseLocation) throws IOException {
     String name = "meta-" + UUID.randomUUID();
     catalog.initialize(name, Map.of("warehouse", warehouseLocation));
-    server = InProcessServerBuilder.forName(name).directExecutor().addService(this).build().start();
+    server =
+        InProcessServerBuilder.forName(name)
+            .directExecutor()
+            .addService(this)
+            .addService(new TestingEmptyRecords())
+            .build()
+            .start();
     channel = InProcessChannelBuilder.forName(name).directExecutor().build();
   }
 
