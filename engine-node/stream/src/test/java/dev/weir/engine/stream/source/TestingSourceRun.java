@@ -296,6 +296,10 @@ public final class TestingSourceRun implements SourceContext, AutoCloseable {
     return reportedRows.get();
   }
 
+  void rollBackRows(long rows) {
+    reportedRows.addAndGet(-rows);
+  }
+
   private static void run(Step step) throws InterruptedException {
     try {
       step.run();

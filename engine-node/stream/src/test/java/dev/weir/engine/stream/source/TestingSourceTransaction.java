@@ -16,12 +16,13 @@ import org.apache.iceberg.catalog.TableIdentifier;
  * tables on rollback, so only readers that take the lock are isolated from it.
  */
 final class TestingSourceTransaction implements SourceTransaction {
-  private final SourceContext context;
+  private final TestingSourceRun context;
   private final Catalog catalog;
   private final Lock lock;
+  private long stagedRows;
   private final Map<TableIdentifier, TableMetadata> before = new HashMap<>();
 
-  TestingSourceTransaction(SourceContext context, Catalog catalog, Lock lock) {
+  TestingSourceTransaction(TestingSourceRun context, Catalog catalog, Lock lock) {
     this.context = context;
     this.catalog = catalog;
     this.lock = lock;
@@ -48,12 +49,16 @@ final class TestingSourceTransaction implements SourceTransaction {
       Map<String, String> updates)
       throws InterruptedException {
     before.putIfAbsent(name, operations(name).current());
-    return context.commit(name, table, batch.segments(), batch.rows(), expected, updates);
+    AppliedChanges applied =
+        context.commit(name, table, batch.segments(), batch.rows(), expected, updates);
+    stagedRows += batch.rows();
+    return applied;
   }
 
   @Override
   public void commit() {
     before.clear();
+    stagedRows = 0;
   }
 
   private TableOperations operations(TableIdentifier name) {
@@ -63,6 +68,7 @@ final class TestingSourceTransaction implements SourceTransaction {
   @Override
   public void close() {
     try {
+      context.rollBackRows(stagedRows);
       before.forEach(
           (name, metadata) -> {
             TableOperations operations = operations(name);
