@@ -26,6 +26,7 @@
     <module>libs/report</module>
     <module>libs/content</module>
     <module>libs/client</module>
+    <module>libs/apply</module>
     <module>libs/config</module>
     <module>libs/datadir</module>
     <module>libs/build</module>
@@ -183,6 +184,7 @@
       <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>apply</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>datadir</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>

@@ -19,12 +19,7 @@
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <!-- Only the Trino server of the tests. -->
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type></dependency>
-    <!-- Only RestClient, which needs none of the libraries of the appliers. -->
-    <dependency>
-      <groupId>dev.weir</groupId>
-      <artifactId>client</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId></dependency>
     <!-- Only TestingDisk and the S3 server of the tests, without its client classes. -->
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type></dependency>

@@ -131,7 +131,11 @@
   </subpackage>
 
   <subpackage name="client">
-    <allow pkg="dev.weir.(client|crds)" regex="true"/>
+    <allow pkg="(dev.weir.client|org.apache.commons.compress)" regex="true"/>
+  </subpackage>
+
+  <subpackage name="apply">
+    <allow pkg="dev.weir.(apply|client|crds)" regex="true"/>
     <allow pkg="(io.fabric8.kubernetes.api.model|org.apache.commons.compress)" regex="true"/>
   </subpackage>
 
@@ -323,7 +327,7 @@
   </subpackage>
 
   <subpackage name="server">
-    <allow pkg="dev.weir.(server|client|config|content|datadir|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
+    <allow pkg="dev.weir.(server|apply|client|config|content|datadir|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
     <subpackage name="tracing">
       <allow pkg="(io.(opentelemetry|smallrye|vertx)|jakarta|org.apache.iceberg.rest)" regex="true"/>
     </subpackage>
@@ -383,7 +387,7 @@
   </subpackage>
 
   <subpackage name="operator">
-    <allow pkg="dev.weir.(operator|client|crds)" regex="true"/>
+    <allow pkg="dev.weir.(operator|apply|client|crds)" regex="true"/>
     <allow pkg="io.(fabric8.kubernetes|javaoperatorsdk)" regex="true"/>
     <subpackage name="admission">
       <allow pkg="com.sun.net.httpserver"/>

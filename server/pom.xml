@@ -19,6 +19,7 @@
     <dependency><groupId>dev.weir</groupId><artifactId>web</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>apply</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>datadir</artifactId></dependency>

@@ -18,6 +18,7 @@
     </dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>apply</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>datadir</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>

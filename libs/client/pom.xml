@@ -5,11 +5,9 @@
   <artifactId>client</artifactId>
   <packaging>jar</packaging>
   <name>Weir: client</name>
-  <description>The REST client, and the appliers that reconcile content resources through it.</description>
+  <description>The client of the REST API.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
-    <dependency><groupId>dev.weir</groupId><artifactId>sql</artifactId></dependency>
-    <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -7,7 +7,7 @@ import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.pod.PodTemplate;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.schedule.Schedule;
-import dev.weir.crds.warehouse.BackupBucket;
+import dev.weir.crds.warehouse.storage.BackupBucket;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;

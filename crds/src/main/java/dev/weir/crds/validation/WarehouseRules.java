@@ -1,9 +1,9 @@
 package dev.weir.crds.validation;
 
 import dev.weir.crds.Patterns;
-import dev.weir.crds.warehouse.Oidc;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseSpec;
+import dev.weir.crds.warehouse.security.Oidc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

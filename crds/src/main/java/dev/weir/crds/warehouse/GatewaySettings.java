@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.pod.PodTemplate;
+import dev.weir.crds.warehouse.endpoint.FlightSettings;
+import dev.weir.crds.warehouse.endpoint.PostgresProtocol;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.pod.PodTemplate;
+import dev.weir.crds.warehouse.storage.BackupBucket;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.warehouse.security.RotationStatus;
+import dev.weir.crds.warehouse.storage.StoreCapabilityStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

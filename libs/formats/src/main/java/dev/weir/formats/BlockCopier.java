@@ -1,5 +1,8 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.TextOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,6 +1,9 @@
 package dev.weir.formats;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.source.ReadFailures;
+import dev.weir.formats.source.TextSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;

@@ -1,5 +1,10 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.source.CharsetDetector;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.RowOrigin;
+import dev.weir.formats.source.TextOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.TextOptions;
+import dev.weir.formats.source.TextRows;
+import dev.weir.formats.source.TextSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,5 +1,10 @@
 package dev.weir.formats;
 
+import dev.weir.formats.value.CanonicalValues;
+import dev.weir.formats.value.DateOrder;
+import dev.weir.formats.value.DatePattern;
+import dev.weir.formats.value.NumberParser;
+import dev.weir.formats.value.ParsedDateTime;
 import dev.weir.types.NumberValues;
 import dev.weir.types.ScalarValues;
 import dev.weir.types.SqlType;

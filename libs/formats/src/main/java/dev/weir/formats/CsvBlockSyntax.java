@@ -1,5 +1,8 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.source.CsvParser;
+import dev.weir.formats.source.CsvSyntax;
 import java.util.List;
 
 /**

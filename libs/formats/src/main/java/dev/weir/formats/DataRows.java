@@ -1,5 +1,10 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ReadFailures;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.RowOrigin;
+import dev.weir.formats.source.SampleRow;
+import dev.weir.formats.source.TextOptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

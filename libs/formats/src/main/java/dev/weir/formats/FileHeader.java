@@ -1,6 +1,8 @@
 package dev.weir.formats;
 
 import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.formats.value.NumberParser;
+import dev.weir.formats.value.ParsedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.weir.formats;
 
 import com.fasterxml.jackson.core.JsonParser;
+import dev.weir.formats.source.ByteSearch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

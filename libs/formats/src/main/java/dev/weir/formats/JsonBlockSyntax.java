@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;

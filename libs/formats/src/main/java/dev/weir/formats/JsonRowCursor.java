@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.weir.contracts.error.Excerpts;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.TextSource;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package dev.weir.formats;
 
 import dev.weir.formats.ColumnProfile.Interpretation;
+import dev.weir.formats.value.DateOrder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

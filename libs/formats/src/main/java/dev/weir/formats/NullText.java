@@ -2,6 +2,8 @@ package dev.weir.formats;
 
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.formats.source.FileNotes;
+import dev.weir.formats.source.RowCursor;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.RowCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,6 +1,9 @@
 package dev.weir.formats;
 
 import dev.weir.contracts.query.FileOption;
+import dev.weir.formats.source.FileNotes;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.TextOptions;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

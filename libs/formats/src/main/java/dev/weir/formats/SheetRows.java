@@ -1,6 +1,13 @@
 package dev.weir.formats;
 
 import dev.weir.contracts.error.Excerpts;
+import dev.weir.formats.source.ReadFailures;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.value.NumberParser;
+import dev.weir.formats.workbook.CellFormat;
+import dev.weir.formats.workbook.CellStyle;
+import dev.weir.formats.workbook.WorkbookArchive;
+import dev.weir.formats.workbook.XmlPart;
 import dev.weir.types.TemporalText;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.RowCursor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

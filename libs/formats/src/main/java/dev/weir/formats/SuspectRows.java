@@ -2,6 +2,12 @@ package dev.weir.formats;
 
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.formats.source.FileNotes;
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.SampleRow;
+import dev.weir.formats.source.TextOptions;
+import dev.weir.formats.value.NumberParser;
+import dev.weir.formats.value.ParsedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.value.ParsedDateTime;
 import java.time.Month;
 import java.time.Year;
 

@@ -1,5 +1,7 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.RowCursor;
+import dev.weir.formats.source.SampleRow;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -1,6 +1,8 @@
 package dev.weir.formats;
 
 import dev.weir.formats.ColumnProfile.LocatedValue;
+import dev.weir.formats.value.CanonicalValues;
+import dev.weir.formats.value.NumberParser;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Set;

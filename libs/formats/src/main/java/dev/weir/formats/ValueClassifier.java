@@ -1,5 +1,7 @@
 package dev.weir.formats;
 
+import dev.weir.formats.source.ByteSearch;
+import dev.weir.formats.value.CanonicalValues;
 import dev.weir.types.NumberValues;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.formats.value.DateOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

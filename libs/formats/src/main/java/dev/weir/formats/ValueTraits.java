@@ -1,5 +1,7 @@
 package dev.weir.formats;
 
+import dev.weir.formats.value.CanonicalValues;
+
 /**
  * The properties of a value, as bits. Each non-empty value has exactly one of the {@link #SHAPES}.
  * Except for {@link #TEXT}, all values of a shape must set the same flags of a {@link

@@ -1,7 +1,4 @@
-/**
- * Parsers for CSV, JSON and workbook files, with detection of their encoding, dialect, header and
- * column types.
- */
+/** Reads CSV, JSON and workbook files as typed rows, and detects their header and column types. */
 @NullMarked
 package dev.weir.formats;
 

@@ -1,7 +1,7 @@
 package dev.weir.operator.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.apply.ApplyResult;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.backup.Backup;

@@ -1,6 +1,6 @@
 package dev.weir.operator.admission;
 
-import dev.weir.client.apply.ApplyResult;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;

@@ -8,7 +8,7 @@ import dev.weir.operator.apply.Labels;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.pod.ComponentPodBuilder;
-import dev.weir.operator.warehouse.BackupPods;
+import dev.weir.operator.warehouse.desired.BackupPods;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Objects;
 

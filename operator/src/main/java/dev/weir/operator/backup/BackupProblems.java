@@ -5,7 +5,7 @@ import dev.weir.crds.validation.ContentRules;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ObjectNames;
 import dev.weir.operator.pod.PodProblems;
-import dev.weir.operator.warehouse.BackupPods;
+import dev.weir.operator.warehouse.desired.BackupPods;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;

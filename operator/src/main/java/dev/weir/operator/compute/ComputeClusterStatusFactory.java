@@ -1,6 +1,6 @@
 package dev.weir.operator.compute;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.condition.Condition;

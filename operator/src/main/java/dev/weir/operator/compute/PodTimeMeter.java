@@ -1,7 +1,7 @@
 package dev.weir.operator.compute;
 
+import dev.weir.apply.PodTimeApi;
 import dev.weir.client.RestClient;
-import dev.weir.client.apply.PodTimeApi;
 import dev.weir.crds.cluster.ClusterUsage;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterStatus;

@@ -1,6 +1,6 @@
 package dev.weir.operator.compute;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.TrinoCoordinator;
@@ -9,11 +9,11 @@ import dev.weir.operator.apply.Labels;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.rotation.SecretValues;
-import dev.weir.operator.warehouse.DisruptionBudgets;
-import dev.weir.operator.warehouse.NetworkPolicies;
-import dev.weir.operator.warehouse.Services;
-import dev.weir.operator.warehouse.StorageSettings;
-import dev.weir.operator.warehouse.WeirPods;
+import dev.weir.operator.warehouse.desired.DisruptionBudgets;
+import dev.weir.operator.warehouse.desired.NetworkPolicies;
+import dev.weir.operator.warehouse.desired.Services;
+import dev.weir.operator.warehouse.desired.StorageSettings;
+import dev.weir.operator.warehouse.desired.WeirPods;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KeyToPathBuilder;

@@ -9,7 +9,7 @@ import dev.weir.crds.validation.Problem;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ObjectNames;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.warehouse.StorageSettings;
+import dev.weir.operator.warehouse.desired.StorageSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;

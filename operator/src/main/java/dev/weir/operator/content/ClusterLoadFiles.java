@@ -1,8 +1,8 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.LoadFileFetcher;
-import dev.weir.client.npm.FetchedFile;
-import dev.weir.client.npm.NpmRegistry;
+import dev.weir.apply.LoadFileFetcher;
+import dev.weir.apply.npm.FetchedFile;
+import dev.weir.apply.npm.NpmRegistry;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;

@@ -1,7 +1,7 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.Claimants;
-import dev.weir.client.apply.ContentAppliers;
+import dev.weir.apply.Claimants;
+import dev.weir.apply.ContentAppliers;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionSpec;

@@ -9,7 +9,7 @@ import dev.weir.crds.connection.ConnectionCatalog;
 import dev.weir.crds.connection.ConnectionSpec;
 import dev.weir.crds.connection.ConnectionStorage;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.warehouse.CredentialsSecret;
+import dev.weir.operator.warehouse.desired.CredentialsSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package dev.weir.operator.content;
 
+import dev.weir.apply.ContentAppliers;
+import dev.weir.apply.ResourceLookup;
+import dev.weir.apply.TokenSecrets;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.client.RestClient;
-import dev.weir.client.apply.ApplyResult;
-import dev.weir.client.apply.ContentAppliers;
-import dev.weir.client.apply.ResourceLookup;
-import dev.weir.client.apply.TokenSecrets;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.attachment.Attachment;
 import dev.weir.crds.attachment.WarehouseKey;

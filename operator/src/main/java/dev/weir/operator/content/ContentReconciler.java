@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.ApplyResult;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;

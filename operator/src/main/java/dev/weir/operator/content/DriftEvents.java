@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.DriftDetector;
+import dev.weir.apply.DriftDetector;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.crds.WeirResource;

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.TokenSecrets;
+import dev.weir.apply.TokenSecrets;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.ApiGroup;

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.ContentAppliers;
+import dev.weir.apply.ContentAppliers;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.SecretKeyRef;

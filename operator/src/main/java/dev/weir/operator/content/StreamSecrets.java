@@ -6,7 +6,7 @@ import dev.weir.crds.stream.KafkaSchemaRegistry;
 import dev.weir.crds.stream.KafkaSource;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.warehouse.CredentialsSecret;
+import dev.weir.operator.warehouse.desired.CredentialsSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;

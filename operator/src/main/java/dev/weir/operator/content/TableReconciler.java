@@ -1,8 +1,8 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.ApplyResult;
-import dev.weir.client.apply.InitialTableLoader;
-import dev.weir.client.apply.LoadFileFetcher;
+import dev.weir.apply.InitialTableLoader;
+import dev.weir.apply.LoadFileFetcher;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.crds.table.TableStatus;

@@ -9,7 +9,7 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.warehouse.CredentialsSecret;
+import dev.weir.operator.warehouse.desired.CredentialsSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;

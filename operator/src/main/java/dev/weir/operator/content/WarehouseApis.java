@@ -9,7 +9,7 @@ import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.warehouse.AdminToken;
+import dev.weir.operator.warehouse.desired.AdminToken;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URI;

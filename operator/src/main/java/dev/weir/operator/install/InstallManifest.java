@@ -6,7 +6,7 @@ import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.pod.Affinities;
 import dev.weir.operator.pod.Tolerations;
-import dev.weir.operator.warehouse.DisruptionBudgets;
+import dev.weir.operator.warehouse.desired.DisruptionBudgets;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -1,6 +1,6 @@
 package dev.weir.operator.job;
 
-import dev.weir.client.backup.AttemptHistory;
+import dev.weir.apply.backup.AttemptHistory;
 import dev.weir.crds.attempt.Attempt;
 import dev.weir.crds.attempt.AttemptState;
 import dev.weir.operator.apply.Drift;

@@ -1,6 +1,6 @@
 package dev.weir.operator.job;
 
-import dev.weir.client.backup.AttemptHistory;
+import dev.weir.apply.backup.AttemptHistory;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.backup.BackupResult;
 import io.fabric8.kubernetes.api.model.ContainerState;

@@ -12,7 +12,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.crds.warehouse.StoreCapabilityStatus;
+import dev.weir.crds.warehouse.storage.StoreCapabilityStatus;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.ComponentAddresses.HostPort;
 import dev.weir.operator.component.ComponentCredentials;

@@ -1,6 +1,6 @@
 package dev.weir.operator.membership;
 
-import dev.weir.crds.warehouse.StoreCapabilityStatus;
+import dev.weir.crds.warehouse.storage.StoreCapabilityStatus;
 import java.util.List;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package dev.weir.operator.metrics;
 
-import dev.weir.client.backup.BackupGauge;
+import dev.weir.apply.backup.BackupGauge;
 import dev.weir.crds.backup.Backup;
 import io.prometheus.client.Collector;
 import io.prometheus.client.GaugeMetricFamily;

@@ -2,11 +2,11 @@ package dev.weir.operator.rotation;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.crds.warehouse.Rotation;
-import dev.weir.crds.warehouse.Rotation.Credential;
-import dev.weir.crds.warehouse.RotationStatus;
-import dev.weir.crds.warehouse.RotationStatus.Phase;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.security.Rotation;
+import dev.weir.crds.warehouse.security.Rotation.Credential;
+import dev.weir.crds.warehouse.security.RotationStatus;
+import dev.weir.crds.warehouse.security.RotationStatus.Phase;
 import dev.weir.operator.apply.FailureMessages;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.ComponentAddresses;

@@ -1,7 +1,7 @@
 package dev.weir.operator.rotation;
 
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.crds.warehouse.Rotation.Credential;
+import dev.weir.crds.warehouse.security.Rotation.Credential;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.component.ComponentAddresses;

@@ -1,6 +1,6 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.client.npm.NpmRegistry;
+import dev.weir.apply.npm.NpmRegistry;
 import dev.weir.crds.WeirResource;
 import dev.weir.operator.admission.AdmissionReviewer;
 import dev.weir.operator.admission.AdmissionWebhook;

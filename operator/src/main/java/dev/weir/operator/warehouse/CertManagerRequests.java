@@ -1,8 +1,10 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.crds.warehouse.IssuerRef;
+import dev.weir.crds.warehouse.security.IssuerRef;
 import dev.weir.operator.apply.ObjectApplier;
 import dev.weir.operator.apply.ObservedObjects;
+import dev.weir.operator.warehouse.desired.CertManagerCertificates;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -10,6 +10,8 @@ import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.Pem;
+import dev.weir.operator.warehouse.desired.ComponentCertificates;
+import dev.weir.operator.warehouse.desired.WarehouseSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.GeneralSecurityException;
@@ -82,7 +84,7 @@ public final class ComponentCredentialsReader
   }
 
   /** Parses the identity in a Secret. Empty if the data is malformed. */
-  static Optional<TlsIdentity> parse(Map<String, String> data) {
+  public static Optional<TlsIdentity> parse(Map<String, String> data) {
     try {
       TlsIdentity identity =
           new TlsIdentity(

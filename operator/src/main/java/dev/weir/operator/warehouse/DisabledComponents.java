@@ -6,6 +6,9 @@ import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseSpec;
+import dev.weir.operator.warehouse.desired.IngressObjects;
+import dev.weir.operator.warehouse.desired.ManagedServices;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
 import java.util.ArrayList;
 import java.util.List;
 

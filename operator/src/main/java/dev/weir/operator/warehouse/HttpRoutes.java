@@ -2,9 +2,11 @@ package dev.weir.operator.warehouse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.crds.warehouse.HttpRoute;
+import dev.weir.crds.warehouse.endpoint.HttpRoute;
 import dev.weir.operator.apply.ObjectApplier;
 import dev.weir.operator.component.WarehouseNames;
+import dev.weir.operator.warehouse.desired.IngressObjects;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -19,7 +21,7 @@ import java.util.Optional;
  * Reconciles the HTTPRoute that exposes the web app and the Iceberg REST catalog. Routes are polled
  * instead of watched, because a cluster may lack the Gateway API.
  */
-final class HttpRoutes {
+public final class HttpRoutes {
   private static final String API_VERSION = "gateway.networking.k8s.io/v1";
   private static final String KIND = "HTTPRoute";
   private static final String FIELD = "spec.web.httpRoute";
@@ -73,7 +75,7 @@ final class HttpRoutes {
   }
 
   /** Builds the route, if the spec has one. */
-  static Optional<HasMetadata> of(WarehouseModel model) {
+  public static Optional<HasMetadata> of(WarehouseModel model) {
     HttpRoute spec = model.spec().web().httpRoute();
     if (spec == null) {
       return Optional.empty();

@@ -1,9 +1,9 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.crds.warehouse.StoreCapabilityStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseComponentStatus;
 import dev.weir.crds.warehouse.WarehouseStatus;
+import dev.weir.crds.warehouse.storage.StoreCapabilityStatus;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;

@@ -5,6 +5,8 @@ import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.pod.PodSecurity;
+import dev.weir.operator.warehouse.desired.ManagedObjects;
+import dev.weir.operator.warehouse.desired.ManagedServices;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Warns about managed services whose images are unsafe or cannot start. Has no side effects. */
-final class PodWarnings {
+public final class PodWarnings {
   /** MinIO published no image with the fix of RELEASE.2025-10-15, or with any later fix. */
   private static final Pattern UNMAINTAINED =
       Pattern.compile("(.*/)?minio/minio:RELEASE\\.(20(1.|2[0-4])|2025-0).*");
@@ -21,7 +23,8 @@ final class PodWarnings {
   private PodWarnings() {}
 
   /** Returns the warnings about a Warehouse's applied objects. */
-  static List<String> of(Warehouse warehouse, OperatorConfig config, ObservedObjects objects) {
+  public static List<String> of(
+      Warehouse warehouse, OperatorConfig config, ObservedObjects objects) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     List<String> warnings = new ArrayList<>();
     pod(objects, names.storage())

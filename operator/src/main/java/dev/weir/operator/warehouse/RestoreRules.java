@@ -1,11 +1,12 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.client.backup.AttemptHistory;
+import dev.weir.apply.backup.AttemptHistory;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.crds.attempt.AttemptFailure;
 import dev.weir.crds.attempt.BackupSummary;
 import dev.weir.crds.warehouse.Restore;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.warehouse.desired.BackupPods;
 import java.util.Optional;
 
 /** The rules of {@code spec.restore} that depend on the status. Performs no I/O. */

@@ -5,6 +5,8 @@ import dev.weir.crds.warehouse.ServiceSettings;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
+import dev.weir.operator.warehouse.desired.DatabaseSettings;
+import dev.weir.operator.warehouse.desired.ManagedServices;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.Map;

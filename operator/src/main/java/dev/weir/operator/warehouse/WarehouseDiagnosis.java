@@ -8,6 +8,7 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.diagnosis.Finding;
 import dev.weir.operator.diagnosis.SpecPaths;
 import dev.weir.operator.diagnosis.WorkloadDiagnosis;
+import dev.weir.operator.warehouse.desired.ComponentAutoscalers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;

@@ -1,12 +1,13 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.crds.warehouse.ManagedService;
-import dev.weir.crds.warehouse.ManagedStorage;
 import dev.weir.crds.warehouse.MetaSettings;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.storage.ManagedStorage;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.disk.ClaimedDisks;
 import dev.weir.operator.pod.Claims;
+import dev.weir.operator.warehouse.desired.ManagedServices;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

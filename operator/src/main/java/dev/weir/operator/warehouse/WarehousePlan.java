@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
@@ -9,6 +9,8 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.membership.MembershipPlan;
 import dev.weir.operator.membership.RecoveryPlan;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
+import dev.weir.operator.warehouse.desired.WarehouseObjects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

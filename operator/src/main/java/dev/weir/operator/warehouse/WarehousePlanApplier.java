@@ -1,8 +1,8 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.crds.warehouse.InternalTls;
-import dev.weir.crds.warehouse.RotationStatus;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.security.InternalTls;
+import dev.weir.crds.warehouse.security.RotationStatus;
 import dev.weir.operator.apply.ObjectApplier;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
@@ -10,6 +10,10 @@ import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.membership.MemberDisks;
 import dev.weir.operator.membership.MetaGroupClient;
 import dev.weir.operator.rotation.CredentialRotator;
+import dev.weir.operator.warehouse.desired.CertificateSecrets;
+import dev.weir.operator.warehouse.desired.ComponentAutoscalers;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
+import dev.weir.operator.warehouse.desired.WarehouseSecrets;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

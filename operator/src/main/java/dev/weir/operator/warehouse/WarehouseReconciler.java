@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
@@ -22,6 +22,9 @@ import dev.weir.operator.scaling.WorkerScaler;
 import dev.weir.operator.warehouse.WarehousePlanApplier.Applied;
 import dev.weir.operator.warehouse.WarehousePlanApplier.Outdated;
 import dev.weir.operator.warehouse.WarehousePlanApplier.Unissued;
+import dev.weir.operator.warehouse.desired.MissingSecrets;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
+import dev.weir.operator.warehouse.desired.WarehouseSecrets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.client.backup.AttemptHistory;
+import dev.weir.apply.backup.AttemptHistory;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.attempt.AttemptFailure;
@@ -10,15 +10,18 @@ import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
-import dev.weir.crds.warehouse.BackupBucket;
 import dev.weir.crds.warehouse.Restore;
 import dev.weir.crds.warehouse.RestoreStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
+import dev.weir.crds.warehouse.storage.BackupBucket;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.job.AttemptJobs;
 import dev.weir.operator.pod.ComponentPodBuilder;
+import dev.weir.operator.warehouse.desired.BackupPods;
+import dev.weir.operator.warehouse.desired.IngressObjects;
+import dev.weir.operator.warehouse.desired.WarehouseModel;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * changes nothing if it has succeeded before, so a lost status cannot cause a second restore. Not
  * thread-safe.
  */
-final class WarehouseRestore {
+public final class WarehouseRestore {
   private final KubernetesClient client;
   private final Warehouse warehouse;
   private final Instant now;
@@ -62,7 +65,7 @@ final class WarehouseRestore {
   }
 
   /** Builds the pod that restores the backup of a Warehouse with {@code spec.restore}. */
-  static PodTemplateSpec pod(WarehouseModel model) {
+  public static PodTemplateSpec pod(WarehouseModel model) {
     Restore restore = Objects.requireNonNull(model.spec().restore());
     ComponentPodBuilder pod =
         BackupPods.of(

@@ -10,6 +10,7 @@ import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.ServiceSettings;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseSpec;
+import dev.weir.operator.warehouse.desired.TracingPodSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Validates the parts of a Warehouse spec that the CRD schema does not. Reports all problems at
  * once, each with an example. Has no side effects.
  */
-final class WarehouseValidation {
+public final class WarehouseValidation {
   /**
    * The maximum length of a Warehouse name. It leaves room for the suffixes of derived object
    * names, which are limited to 63 characters.
@@ -33,7 +34,7 @@ final class WarehouseValidation {
 
   private WarehouseValidation() {}
 
-  static List<String> problems(Warehouse warehouse) {
+  public static List<String> problems(Warehouse warehouse) {
     List<String> problems = new ArrayList<>();
     String name = warehouse.getMetadata().getName();
     if (name.length() > NAME_MAX || !NAME.matcher(name).matches()) {

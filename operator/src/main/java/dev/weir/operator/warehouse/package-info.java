@@ -1,7 +1,6 @@
 /**
- * Reconciles Warehouses: resolves their references, validates the spec, builds and applies the
- * desired objects, and writes the status. Only the reconciler and its lookups call the API server;
- * validation and building are pure functions.
+ * Reconciles Warehouses: resolves their references, validates the spec, applies the desired
+ * objects, and writes the status. Validation is a pure function.
  */
 @NullMarked
 package dev.weir.operator.warehouse;

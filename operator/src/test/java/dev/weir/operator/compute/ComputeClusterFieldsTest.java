@@ -2,7 +2,7 @@ package dev.weir.operator.compute;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.Autoscaling;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;

@@ -3,7 +3,7 @@ package dev.weir.operator.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.client.apply.TokenSecrets;
+import dev.weir.apply.TokenSecrets;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.user.ServiceUser;
 import dev.weir.crds.user.ServiceUserSpec;

@@ -19,7 +19,7 @@ import dev.weir.operator.install.InstallSettings;
 import dev.weir.operator.install.Permissions;
 import dev.weir.operator.install.WebhookObjects;
 import dev.weir.operator.warehouse.ComponentCredentialsReader;
-import dev.weir.operator.warehouse.GoldenState;
+import dev.weir.operator.warehouse.desired.GoldenState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;

@@ -7,7 +7,7 @@ import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ComponentAddresses;
-import dev.weir.operator.warehouse.GoldenState;
+import dev.weir.operator.warehouse.desired.GoldenState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,9 +3,9 @@ package dev.weir.operator.warehouse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.condition.Condition;
-import dev.weir.crds.warehouse.StoreCapabilityStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
+import dev.weir.crds.warehouse.storage.StoreCapabilityStatus;
 import dev.weir.operator.TestingConfig;
 import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.membership.MetaMemberStatus;

@@ -1,8 +1,8 @@
 package dev.weir.server.app;
 
+import dev.weir.apply.InitialTableLoader;
+import dev.weir.apply.npm.NpmFileCache;
 import dev.weir.client.RestClient;
-import dev.weir.client.apply.InitialTableLoader;
-import dev.weir.client.npm.NpmFileCache;
 import dev.weir.config.Role;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;

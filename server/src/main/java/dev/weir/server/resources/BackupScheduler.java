@@ -1,8 +1,8 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.backup.AttemptHistory;
-import dev.weir.client.backup.BackupStatusFactory;
-import dev.weir.client.backup.BackupTimes;
+import dev.weir.apply.backup.AttemptHistory;
+import dev.weir.apply.backup.BackupStatusFactory;
+import dev.weir.apply.backup.BackupTimes;
 import dev.weir.contracts.backup.BackupResult;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;

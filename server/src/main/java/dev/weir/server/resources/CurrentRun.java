@@ -3,7 +3,7 @@ package dev.weir.server.resources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.apply.LastRun;
+import dev.weir.apply.status.LastRun;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Conditions;

@@ -2,7 +2,7 @@ package dev.weir.server.resources;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.weir.client.apply.DriftDetector;
+import dev.weir.apply.DriftDetector;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.crds.condition.Reason;

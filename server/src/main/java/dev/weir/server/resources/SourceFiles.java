@@ -1,8 +1,8 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.apply.LoadFileFetcher;
-import dev.weir.client.npm.FetchedFile;
-import dev.weir.client.npm.NpmFileCache;
+import dev.weir.apply.LoadFileFetcher;
+import dev.weir.apply.npm.FetchedFile;
+import dev.weir.apply.npm.NpmFileCache;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;

@@ -1,6 +1,6 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.backup.BackupGauge;
+import dev.weir.apply.backup.BackupGauge;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.kind.Kind;
 import io.prometheus.client.Collector;

@@ -1,6 +1,6 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;

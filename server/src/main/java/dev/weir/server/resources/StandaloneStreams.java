@@ -1,7 +1,7 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.apply.ApplyResult;
-import dev.weir.client.apply.ContentAppliers;
+import dev.weir.apply.ContentAppliers;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.stream.Stream;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.apply.ResourceLookup;
-import dev.weir.client.apply.TokenSecrets;
+import dev.weir.apply.ResourceLookup;
+import dev.weir.apply.TokenSecrets;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.kind.Kind;
 import java.util.List;

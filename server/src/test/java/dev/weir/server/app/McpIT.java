@@ -4,7 +4,7 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;

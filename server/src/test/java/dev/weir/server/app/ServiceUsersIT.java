@@ -3,11 +3,11 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.apply.ContentAppliers;
+import dev.weir.apply.ResourceLookup;
+import dev.weir.apply.TokenSecrets;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.client.RestClient;
-import dev.weir.client.apply.ApplyResult;
-import dev.weir.client.apply.ContentAppliers;
-import dev.weir.client.apply.ResourceLookup;
-import dev.weir.client.apply.TokenSecrets;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;

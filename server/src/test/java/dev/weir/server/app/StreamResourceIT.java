@@ -3,11 +3,11 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.apply.ContentAppliers;
+import dev.weir.apply.ResourceLookup;
+import dev.weir.apply.TokenSecrets;
+import dev.weir.apply.status.ApplyResult;
 import dev.weir.client.RestClient;
-import dev.weir.client.apply.ApplyResult;
-import dev.weir.client.apply.ContentAppliers;
-import dev.weir.client.apply.ResourceLookup;
-import dev.weir.client.apply.TokenSecrets;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Reason;

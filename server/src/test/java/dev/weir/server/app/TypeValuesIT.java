@@ -4,7 +4,7 @@ import static dev.weir.server.app.TypeValue.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.client.apply.TypeNames;
+import dev.weir.apply.table.TypeNames;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.ResultColumn;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.config.AzureLocation;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.crds.backup.Backup;
-import dev.weir.crds.warehouse.BackupBucket;
+import dev.weir.crds.warehouse.storage.BackupBucket;
 import dev.weir.crds.yaml.ResourceParser;
 import java.io.IOException;
 import java.nio.file.Files;

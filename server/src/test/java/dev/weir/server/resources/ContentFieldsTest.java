@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ContentFieldsTest {
   private static final List<String> MODULES =
-      List.of("crds", "libs/client", "libs/content", "libs/report", "web", "worker");
+      List.of("crds", "libs/apply", "libs/content", "libs/report", "web", "worker");
   private static final Pattern VALIDATION =
       Pattern.compile(".*/validation/.*|.*(Rules|Checks)(\\$.*)?");
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.MetaRecoveryStatus;
-import dev.weir.crds.warehouse.RotationStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
+import dev.weir.crds.warehouse.security.RotationStatus;
 import dev.weir.operator.runtime.Eventually;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

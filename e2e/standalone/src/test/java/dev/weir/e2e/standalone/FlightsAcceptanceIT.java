@@ -3,7 +3,7 @@ package dev.weir.e2e.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.npm.NpmFileCache;
+import dev.weir.apply.npm.NpmFileCache;
 import dev.weir.client.testing.TestingApi;
 import java.net.URI;
 import java.net.http.HttpResponse;

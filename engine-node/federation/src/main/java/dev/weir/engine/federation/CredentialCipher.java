@@ -7,6 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.engine.federation.lake.ConnectionCredentials;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.federation.lake.ConnectionCredentials;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
+import dev.weir.engine.federation.driver.PostgresMessageLimit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,7 @@
 package dev.weir.engine.federation;
 
 import dev.weir.engine.federation.ExternalCatalog.TableName;
+import dev.weir.engine.federation.driver.SingleHostTrinoDriver;
 import dev.weir.sql.SqlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.weir.engine.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.engine.federation.lake.ConnectionCredentials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.StoreLocation;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.federation.lake.ConnectionCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

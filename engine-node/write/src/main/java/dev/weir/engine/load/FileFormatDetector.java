@@ -3,7 +3,7 @@ package dev.weir.engine.load;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.load.LoadOptions.Format;
-import dev.weir.formats.FilePrefix;
+import dev.weir.formats.source.FilePrefix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

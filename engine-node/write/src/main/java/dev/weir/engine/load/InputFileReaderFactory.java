@@ -8,7 +8,7 @@ import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.formats.RowFile;
-import dev.weir.formats.TextOptions;
+import dev.weir.formats.source.TextOptions;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.formats.RowFile;
 import dev.weir.formats.RowFile.FaultPolicy;
-import dev.weir.formats.TextOptions;
+import dev.weir.formats.source.TextOptions;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;

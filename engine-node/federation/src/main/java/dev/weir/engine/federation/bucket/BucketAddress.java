@@ -5,7 +5,7 @@ import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.config.StoreLocation;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.federation.StoreSettings;
+import dev.weir.engine.federation.lake.StoreSettings;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,0 @@
-/**
- * Reconciles content resources (such as Tables and Dashboards) through a warehouse's REST API:
- * validate, resolve references, apply, compute the status. The operator and standalone mode use the
- * same classes.
- */
-@NullMarked
-package dev.weir.client.apply;
-
-import org.jspecify.annotations.NullMarked;

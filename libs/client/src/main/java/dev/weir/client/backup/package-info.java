@@ -1,5 +1,0 @@
-/** The scheduling, status and metrics of Backups, shared by the operator and standalone mode. */
-@NullMarked
-package dev.weir.client.backup;
-
-import org.jspecify.annotations.NullMarked;
