@@ -21,7 +21,7 @@ record ArrayLiteral(List<@Nullable Object> elements) {
   static ArrayLiteral parse(String text) {
     ArrayLiteral array = find(text);
     if (array == null) {
-      throw Translation.invalid(
+      throw LiteralErrors.invalid(
           FunctionException.INVALID_TEXT, "array", text, "Write an array as '{a,\"b c\",NULL}'.");
     }
     return array;

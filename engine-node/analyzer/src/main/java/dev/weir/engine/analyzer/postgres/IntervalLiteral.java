@@ -61,7 +61,7 @@ public final class IntervalLiteral {
   static Fragment parse(String text, Field first, Field last) {
     IntervalLiteral interval = find(text, first, last);
     if (interval == null) {
-      throw Translation.invalid(
+      throw LiteralErrors.invalid(
           FunctionException.INVALID_DATETIME_FORMAT,
           "interval",
           text,

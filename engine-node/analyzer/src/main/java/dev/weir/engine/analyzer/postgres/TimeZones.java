@@ -1,5 +1,7 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -53,8 +55,10 @@ final class TimeZones {
     }
     Integer minutes = ABBREVIATIONS.get(name);
     if (minutes == null) {
-      throw Translation.unsupported(
-          "the time zone '" + zone + "'", "Use a name such as Europe/Oslo.");
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the time zone '" + zone + "' is not supported in the PostgreSQL dialect",
+          "Use a name such as Europe/Oslo.");
     }
     return minutes * 60;
   }

@@ -2,7 +2,6 @@ package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.Node;
@@ -35,15 +34,6 @@ final class Translation {
     return new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
         construct + " is not supported in the PostgreSQL dialect",
-        hint);
-  }
-
-  static WeirException invalid(String sqlState, String type, String literal, String hint) {
-    String message =
-        "invalid input syntax for type " + type + ": " + FunctionException.quote(literal);
-    return new WeirException(
-        ErrorCode.VALUE_ERROR,
-        new FunctionException(sqlState, message).withSqlState(message),
         hint);
   }
 

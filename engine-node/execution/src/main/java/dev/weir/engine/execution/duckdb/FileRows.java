@@ -213,7 +213,11 @@ public record FileRows(
             .collect(Collectors.joining(", "));
     selected +=
         (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "") + extraColumns;
-    String options = kind.deletes() ? LiveRowFunction.scanOptions(files) : "";
+    String options =
+        kind.deletes()
+            ? LiveRowFunction.scanOptions(
+                files.stream().mapToLong(file -> file.file().recordCount()).sum())
+            : "";
     String from =
         layout != null
             ? read(files, unmapped(files) + options)

@@ -75,8 +75,7 @@ public final class LiveRowFunction {
    * Returns the options of the {@code read_parquet} below {@link #select}. DuckDB assumes that a
    * fifth of the rows pass the filter, and would order joins as if the table were that small.
    */
-  static String scanOptions(List<FileRows.Source> files) {
-    long rows = files.stream().mapToLong(file -> file.file().recordCount()).sum();
+  static String scanOptions(long rows) {
     return ", explicit_cardinality = " + 5 * rows;
   }
 
