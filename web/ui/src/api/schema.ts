@@ -1718,6 +1718,7 @@ export interface QueryStatus {
   error?: Detail | null;
   submittedEpochMillis: number;
   warnings: string[];
+  warningCodes?: string[] | null;
 }
 
 export interface QueueDepth {

@@ -40,7 +40,7 @@ describe('progress', () => {
 
   it('should name the wait of a queued query', () => {
     const queued = status({ state: 'QUEUED', warnings: ['The query is waiting for a free slot.'] });
-    expect(progressLabels(queued, 900)[0]).toBe('Waiting for a free slot');
+    expect(progressLabels(queued, 900)[0]).toBe('The query is waiting for a free slot');
   });
 
   it('should not estimate the remaining time without progress', () => {

@@ -4,10 +4,10 @@ import { bytes, duration, exact } from '../../ui/format.ts';
 /** Below this progress, the remaining time is not estimated. */
 const ESTIMATE_FROM_PERCENT = 5;
 
-/** Returns what a queued query waits for, such as `Waiting for a free slot`; undefined if unknown. */
+/** Returns what a queued query waits for, such as `The query is waiting for a free slot`; undefined if unknown. */
 export function waitReason({ state, warnings }: QueryStatus): string | undefined {
   if (state !== 'QUEUED') return undefined;
-  return warnings?.[0]?.replace(/^The query is waiting/, 'Waiting').replace(/\.$/, '');
+  return warnings?.[0]?.replace(/\.$/, '');
 }
 
 /** Describes the progress of a query: percentage, rows, bytes and elapsed time. */

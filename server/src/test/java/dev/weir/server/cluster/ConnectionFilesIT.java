@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.Grant;
@@ -85,7 +86,7 @@ class ConnectionFilesIT {
     QueryRequest request = TestingQueryRunner.request("");
     QueryContext rest = new QueryContext("export", request, now.get(), now.get());
     QueryContext flight = rest.withRequest(request.withReceivesWarnings(false));
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     try (ExportLease lease = lease("stalled.csv", now::get)) {
       assertThat(lease.hasLapsed()).isFalse();
       lease.reportLapse("stalled.csv", flight, warnings::add);
@@ -94,7 +95,11 @@ class ConnectionFilesIT {
       lease.reportLapse("stalled.csv", rest, warnings::add);
       assertThatThrownBy(() -> lease.reportLapse("stalled.csv", flight, warnings::add))
           .hasMessageContaining("could not be renewed");
-      assertThat(warnings).singleElement().asString().contains("check the file");
+      assertThat(warnings)
+          .map(Warning::message)
+          .singleElement()
+          .asString()
+          .contains("check the file");
     }
   }
 

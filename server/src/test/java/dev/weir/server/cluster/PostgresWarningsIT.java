@@ -169,6 +169,16 @@ class PostgresWarningsIT {
   }
 
   @Test
+  void shouldReportTheCodeOfEachWarning() throws Exception {
+    String sql = "SELECT scale(i * 0.1234567891 * 0.1234567891) FROM generate_series(1, 1) i";
+    QueryRequest request =
+        QueryRequest.of(ADMIN, sql, Origin.POSTGRES).withDialect(SqlDialect.POSTGRESQL);
+
+    assertThat(cluster.sql().run(request).status().warningCodes())
+        .containsExactly("SEMANTIC_DIFFERENCE", "ROUNDED_VALUE");
+  }
+
+  @Test
   void shouldWarnOnlyIfAConversionToNumericIsRounded() throws SQLException {
     run(postgres, "CREATE TABLE doses (id int, d float8, w numeric(38, 20), s text, j jsonb)");
     run(

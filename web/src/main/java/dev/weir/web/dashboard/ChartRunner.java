@@ -86,7 +86,7 @@ final class ChartRunner {
             .anyMatch(column -> column.name().equals(CompiledQuery.INCOMPLETE))) {
       return remarks;
     }
-    if (QueryCompiler.comparesEqualParts(structured.query(), structured.compiled())) {
+    if (structured.compiled().comparesEqualParts()) {
       return remarks.withNotice(EQUAL_PARTS);
     }
     return QueryCompiler.groupsByPeriod(structured.query())

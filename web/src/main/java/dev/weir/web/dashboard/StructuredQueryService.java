@@ -219,7 +219,8 @@ public final class StructuredQueryService {
               compiled.titles(),
               compiled.notices(),
               compiled.additive(),
-              compiled.joins());
+              compiled.joins(),
+              compiled.comparesEqualParts());
     }
     return prepared(
         request(caller, request, compiled.sql(), calendar),

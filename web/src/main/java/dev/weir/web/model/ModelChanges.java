@@ -10,6 +10,7 @@ import dev.weir.content.dependency.ModelRenames;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.crds.model.Model;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
@@ -18,6 +19,7 @@ import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +79,9 @@ public final class ModelChanges {
       return new ModelWarnings(List.of(), List.of());
     }
     ModelChange change = planChange(caller, stored, next, renames);
-    List<String> warnings = listBreakage(caller, change, visible, timeout);
+    List<String> warnings =
+        findBreakage(caller, change, visible, timeout)
+            .orElse(List.of(RemovalWarnings.UNDETERMINED));
     List<Dependent> updated =
         change.updates().stream()
             .filter(update -> update.obstacle() == null)
@@ -90,10 +94,13 @@ public final class ModelChanges {
             .toList());
   }
 
-  /** Warns of the content that a change breaks. The change must not be stored yet. */
-  List<String> listBreakage(
+  /**
+   * Warns of the content that a change breaks; empty if the search fails. The change must not be
+   * stored yet.
+   */
+  Optional<List<String>> findBreakage(
       Caller caller, ModelChange change, Predicate<ContentSummary> visible, Duration timeout) {
-    return DependencyWarnings.list(
+    return DependencyWarnings.find(
         () -> {
           // The search has more privileges than the caller, so it must not reveal other tables.
           ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());

@@ -37,6 +37,7 @@ import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -136,13 +137,14 @@ public final class ModelService {
       if (version.orElse(old.version()) == old.version()) {
         QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
         ModelChange change = changes.planChange(caller, old, next, renames);
-        if (old.summary().mayEdit(caller)) {
-          warnings.addAll(
-              changes.listBreakage(
-                  caller, change, user -> user.mayRead(caller), DependencyWarnings.EDIT_TIMEOUT));
-        }
+        Optional<List<String>> breakage =
+            old.summary().mayEdit(caller)
+                ? changes.findBreakage(
+                    caller, change, user -> user.mayRead(caller), DependencyWarnings.EDIT_TIMEOUT)
+                : Optional.of(List.of());
+        warnings.addAll(breakage.orElse(List.of(RemovalWarnings.UNDETERMINED)));
         // Unless the search failed, it has named the dashboards that have an obstacle.
-        boolean failed = warnings.contains(RemovalWarnings.UNDETERMINED);
+        boolean failed = breakage.isEmpty();
         updates =
             change.updates().stream().filter(one -> failed || one.obstacle() == null).toList();
       }

@@ -2,6 +2,8 @@ package dev.weir.engine.session;
 
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -84,19 +86,26 @@ public record QueryContext(
   }
 
   /**
-   * Returns the given warnings about differences from PostgreSQL, for a statement that has not run.
+   * Returns the warnings about differences from PostgreSQL, for a statement that has not run.
    *
    * @throws WeirException if the client expects PostgreSQL's meaning and would miss a warning
    */
-  public List<String> checkDifferences(List<String> warnings) {
-    if (translated && !warnings.isEmpty() && !deliversWarnings()) {
+  public List<Warning> checkDifferences(List<String> differences) {
+    return WarningCode.SEMANTIC_DIFFERENCE.ofEach(differences).stream()
+        .map(this::checkDifference)
+        .toList();
+  }
+
+  /** Like {@link #checkDifferences}, for a warning that has its own code. */
+  public Warning checkDifference(Warning warning) {
+    if (translated && !deliversWarnings()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the result may differ from PostgreSQL's, and Flight SQL cannot send the warning: "
-              + warnings.getFirst(),
+              + warning.message(),
           "Rewrite the statement, or run it over the PostgreSQL protocol, which has warnings.");
     }
-    return warnings;
+    return warning;
   }
 
   /** Returns the caller that submitted the query. */

@@ -1,5 +1,6 @@
 package dev.weir.engine.session;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.engine.analyzer.lineage.QuerySources;
@@ -51,7 +52,7 @@ public interface SqlSession extends AutoCloseable {
   boolean hasDataDependentColumns();
 
   /** Warnings about views in a foreign dialect, and about converted values of external tables. */
-  List<String> warnings();
+  List<Warning> warnings();
 
   /** Translates a DuckDB error to an error with a code and a position in the caller's text. */
   WeirException failure(SQLException e);

@@ -1,5 +1,6 @@
 package dev.weir.engine.session;
 
+import dev.weir.contracts.error.Warning;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -8,7 +9,7 @@ import java.util.function.Consumer;
  * applies to the sessions that its thread opens. Stateless.
  */
 public final class WarningScope {
-  private static final ScopedValue<Optional<Consumer<String>>> CURRENT = ScopedValue.newInstance();
+  private static final ScopedValue<Optional<Consumer<Warning>>> CURRENT = ScopedValue.newInstance();
 
   private WarningScope() {}
 
@@ -18,7 +19,7 @@ public final class WarningScope {
    * @param warnings called on DuckDB's threads; must not block
    */
   public static <T, X extends Exception> T run(
-      Consumer<String> warnings, ScopedValue.CallableOp<T, X> statement) throws X {
+      Consumer<Warning> warnings, ScopedValue.CallableOp<T, X> statement) throws X {
     return ScopedValue.where(CURRENT, Optional.of(warnings)).call(statement);
   }
 
@@ -28,7 +29,7 @@ public final class WarningScope {
   }
 
   /** Returns the receiver of the current thread's scope. */
-  public static Optional<Consumer<String>> find() {
+  public static Optional<Consumer<Warning>> find() {
     return CURRENT.orElse(Optional.empty());
   }
 }

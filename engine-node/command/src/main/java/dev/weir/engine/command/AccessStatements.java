@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -164,8 +165,9 @@ final class AccessStatements {
       var closest = access.listClosestNamespaces(written, context);
       if (!change.grant() && closest.size() > 1 && hasGrant(change.roles(), object, caller)) {
         progress.warn(
-            "Grants on the namespaces that differ from %s only in case remain. To revoke one, write the name in its case."
-                .formatted(object));
+            WarningCode.INCOMPLETE.of(
+                "Grants on the namespaces that differ from %s only in case remain. To revoke one, write the name in its case."
+                    .formatted(object)));
         return changeGrant(change, object, caller);
       }
       var meant =
@@ -174,8 +176,9 @@ final class AccessStatements {
           meant.map(found -> SqlText.grantObject(found.getLevelsList())).orElse(object);
       if (!existing.equals(object) && change.grant()) {
         progress.warn(
-            "The grant on %s does not apply to the namespace %s. Write the name in that case."
-                .formatted(object, existing));
+            WarningCode.NO_EFFECT.of(
+                "The grant on %s does not apply to the namespace %s. Write the name in that case."
+                    .formatted(object, existing)));
       } else if (!existing.equals(object)) {
         changeGrant(change, existing, caller);
       }

@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -147,8 +148,9 @@ final class CatalogStatements {
     variant.ifPresent(
         other ->
             progress.warn(
-                "The namespaces %s and %s differ only in case, so a statement that names a table in one can read, replace or drop that table in the other. Use only one of them."
-                    .formatted(namespace, other)));
+                WarningCode.SIDE_EFFECT.of(
+                    "The namespaces %s and %s differ only in case, so a statement that names a table in one can read, replace or drop that table in the other. Use only one of them."
+                        .formatted(namespace, other))));
     return CommandOutput.status("namespace " + namespace + " created");
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ClosedTable;
@@ -40,8 +41,9 @@ record ClosedTableWarnings(TableAccess access) {
     try {
       for (ClosedTable closed : listClosed(removed, context)) {
         progress.warn(
-            "%s is closed to the role %s: %s. Restore that table, or change the role's row filter or column masks."
-                .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
+            WarningCode.BROKEN_DEPENDENT.of(
+                "%s is closed to the role %s: %s. Restore that table, or change the role's row filter or column masks."
+                    .formatted(closed.getTable(), closed.getRole(), closed.getReason())));
       }
     } catch (WeirException failure) {
       LOG.warn(
@@ -80,8 +82,9 @@ record ClosedTableWarnings(TableAccess access) {
 
     for (ClosedTable closed : listClosed(table, context)) {
       progress.warn(
-          "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it; if they are still right, add a SQL comment to them."
-              .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
+          WarningCode.BROKEN_DEPENDENT.of(
+              "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it; if they are still right, add a SQL comment to them."
+                  .formatted(closed.getTable(), closed.getRole(), closed.getReason())));
     }
   }
 }

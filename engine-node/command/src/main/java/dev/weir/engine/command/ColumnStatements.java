@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WritePolicies;
 import dev.weir.contracts.meta.v1.Policy;
@@ -301,9 +302,10 @@ final class ColumnStatements {
     CounterState state = new MetaCounters(access).load(context.caller(), key);
     if (state.called() || state.last() != key.start()) {
       progress.warn(
-          "The column "
-              + field.name()
-              + " continues its earlier numbering. To start again, run ALTER COLUMN … RESTART WITH.");
+          WarningCode.SIDE_EFFECT.of(
+              "The column "
+                  + field.name()
+                  + " continues its earlier numbering. To start again, run ALTER COLUMN … RESTART WITH."));
     }
   }
 

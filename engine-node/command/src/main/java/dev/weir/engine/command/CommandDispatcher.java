@@ -1,6 +1,8 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
@@ -182,7 +184,7 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
-  public void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
+  public void applyBacklogs(Descriptor statement, QueryContext context, Consumer<Warning> warnings)
       throws InterruptedException {
     order.applyBacklogs(statement, context, warnings);
   }
@@ -260,7 +262,7 @@ public final class CommandDispatcher implements CommandRunner {
                 new StatementSequences(sequences.lookup(context), true),
                 () -> execute(command, statement, context, progress))
             : execute(command, statement, context, progress);
-    broken.get().forEach(progress::warn);
+    WarningCode.BROKEN_DEPENDENT.ofEach(broken.get()).forEach(progress::warn);
     if (statement.target() instanceof Target.Table table && table.change().affectsPolicies()) {
       TableIdentifier name =
           table.change().creates() ? TableAccess.qualified(table.name(), context) : table.name();
@@ -328,7 +330,7 @@ public final class CommandDispatcher implements CommandRunner {
       case ExportCommand export -> toOutput(writes.export(export, leases, context, progress));
       case TableCommand change ->
           WarningScope.run(
-              warning -> context.checkDifferences(List.of(warning)).forEach(progress::warn),
+              warning -> progress.warn(context.checkDifference(warning)),
               () -> catalog.run(change, context, progress));
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context, progress);

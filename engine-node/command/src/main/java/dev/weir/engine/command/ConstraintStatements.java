@@ -1,6 +1,8 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -78,14 +80,16 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
     String columns = "(" + String.join(", ", constraint.columns()) + ")";
     if (constraint.kind() == TableConstraint.Kind.INDEX) {
       progress.warn(
-          "The index on "
-              + columns
-              + " is recorded but has no effect. Queries skip rows by the table's sort order and partitions.");
+          WarningCode.NO_EFFECT.of(
+              "The index on "
+                  + columns
+                  + " is recorded but has no effect. Queries skip rows by the table's sort order and partitions."));
     } else if (constraint.kind() == TableConstraint.Kind.FOREIGN_KEY) {
       progress.warn(
-          "The foreign key on "
-              + columns
-              + " is recorded but has no effect. Weir does not check it.");
+          WarningCode.NO_EFFECT.of(
+              "The foreign key on "
+                  + columns
+                  + " is recorded but has no effect. Weir does not check it."));
     }
   }
 
@@ -100,7 +104,7 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
     if (add.ifNotExists() && has(table, constraint.name())) {
       return CommandOutput.status("index " + constraint.name() + " already exists");
     }
-    List<String> warnings =
+    List<Warning> warnings =
         context.checkDifferences(
             ConstraintDefinitions.listWarnings(table.schema(), ColumnTypes.of(table), constraint));
     change.add(name.name(), resolve(constraint, name, table.schema(), table.sortOrder(), context));

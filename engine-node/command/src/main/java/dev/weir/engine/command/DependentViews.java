@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Relation;
@@ -124,9 +125,10 @@ final class DependentViews {
           .toList();
     } catch (WeirException unreadable) {
       progress.warn(
-          "The view "
-              + name
-              + " was not checked for a dependency, because its query cannot be parsed.");
+          WarningCode.INCOMPLETE.of(
+              "The view "
+                  + name
+                  + " was not checked for a dependency, because its query cannot be parsed."));
       return List.of();
     }
   }

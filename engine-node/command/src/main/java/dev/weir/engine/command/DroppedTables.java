@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.DroppedTable;
@@ -59,9 +60,10 @@ final class DroppedTables {
     }
     if (listed.getTruncated()) {
       progress.warn(
-          "Only the "
-              + listed.getTablesCount()
-              + " most recently dropped tables were searched. UNDROP TABLE also finds older ones.");
+          WarningCode.INCOMPLETE.of(
+              "Only the "
+                  + listed.getTablesCount()
+                  + " most recently dropped tables were searched. UNDROP TABLE also finds older ones."));
     }
     return result;
   }
@@ -82,12 +84,13 @@ final class DroppedTables {
         meta.call(stub -> stub.undropTable(request(table, context))).getSkippedRolesList();
     if (!skipped.isEmpty()) {
       progress.warn(
-          (context.caller().admin()
-                  ? "The grants of the roles " + String.join(", ", skipped)
-                  : "Some grants")
-              + " on "
-              + name
-              + " were not restored, because those roles were dropped or changed. Check SHOW GRANTS.");
+          WarningCode.INCOMPLETE.of(
+              (context.caller().admin()
+                      ? "The grants of the roles " + String.join(", ", skipped)
+                      : "Some grants")
+                  + " on "
+                  + name
+                  + " were not restored, because those roles were dropped or changed. Check SHOW GRANTS."));
     }
     return CommandOutput.status(
         "table "

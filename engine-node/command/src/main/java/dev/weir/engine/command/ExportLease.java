@@ -1,6 +1,8 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.MetaStreamCalls;
@@ -77,7 +79,7 @@ public final class ExportLease implements AutoCloseable {
    *
    * @throws WeirException COMMIT_STATE_UNKNOWN instead, if the client cannot receive warnings
    */
-  public void reportLapse(String destination, QueryContext context, Consumer<String> warnings) {
+  public void reportLapse(String destination, QueryContext context, Consumer<Warning> warnings) {
     if (!hasLapsed()) {
       return;
     }
@@ -88,7 +90,7 @@ public final class ExportLease implements AutoCloseable {
     if (!context.deliversWarnings()) {
       throw new WeirException(ErrorCode.COMMIT_STATE_UNKNOWN, cause, hint);
     }
-    warnings.accept(cause + " " + hint);
+    warnings.accept(WarningCode.INCOMPLETE.of(cause + " " + hint));
   }
 
   private void extend() {

@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.Ownership;
@@ -42,7 +43,7 @@ record ManagedObjectEdits(OwnershipStore owners, TableAccess access) {
   }
 
   void recordEdit(Ownership target, QueryContext context, Progress progress) {
-    progress.warn(target.warning());
+    progress.warn(WarningCode.MANAGED_OBJECT.of(target.warning()));
     try {
       owners.recordStatement(
           context.caller().tenant(), target.kind(), target.object(), context.writtenSql());

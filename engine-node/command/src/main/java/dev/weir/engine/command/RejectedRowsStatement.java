@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -35,10 +36,11 @@ record RejectedRowsStatement(TableWriter writer, CatalogProvider catalogs, Table
     long older = RejectedRows.count(table.properties()) - show.offset() - rows.size();
     if (older > 0) {
       progress.warn(
-          rows.size() == show.limit()
-              ? "%s older rows were rejected. Use OFFSET to read them.".formatted(older)
-              : "%s older rows were rejected. A table retains the last %s rejected rows for %s days."
-                  .formatted(older, RejectedRows.ROWS_MAX, RejectedRows.RETENTION.toDays()));
+          WarningCode.INCOMPLETE.of(
+              rows.size() == show.limit()
+                  ? "%s older rows were rejected. Use OFFSET to read them.".formatted(older)
+                  : "%s older rows were rejected. A table retains the last %s rejected rows for %s days."
+                      .formatted(older, RejectedRows.ROWS_MAX, RejectedRows.RETENTION.toDays())));
     }
     CommandOutput result = new CommandOutput();
     for (RejectedRows.Row row : rows) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.Policy;
@@ -173,7 +174,8 @@ record SequenceStatements(
         TableLayout.of(catalogs.loadTable(TableAccess.identifier(table), context.caller()))
             .column(own.column());
     progress.warn(
-        "OWNED BY has no effect: the sequence is not dropped or restarted with its table. Use DROP SEQUENCE or ALTER SEQUENCE … RESTART.");
+        WarningCode.NO_EFFECT.of(
+            "OWNED BY has no effect: the sequence is not dropped or restarted with its table. Use DROP SEQUENCE or ALTER SEQUENCE … RESTART."));
     return CommandOutput.status(describe(own.name()) + " is unchanged");
   }
 

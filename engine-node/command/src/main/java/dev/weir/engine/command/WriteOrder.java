@@ -1,6 +1,8 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
@@ -39,7 +41,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
   private static final Duration DEADLINE_MARGIN = Duration.ofMillis(200);
 
   /** Implements {@link dev.weir.engine.analyzer.command.CommandRunner#applyBacklogs}. */
-  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
+  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<Warning> warnings)
       throws InterruptedException {
     Backlog need = needOf(statement, context.caller().inTransaction());
     List<LogStatus> logs = need == null ? List.of() : backlogs.list();
@@ -54,8 +56,9 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
                 .anyMatch(table -> table.change() == Target.Change.DROP)
             && !context.caller().inTransaction()) {
           warnings.accept(
-              nameOf(log)
-                  + " was still receiving streamed rows, which an earlier copy of it lacks.");
+              WarningCode.INCOMPLETE.of(
+                  nameOf(log)
+                      + " was still receiving streamed rows, which an earlier copy of it lacks."));
         }
       }
     }
@@ -119,7 +122,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     }
   }
 
-  private void apply(LogStatus log, Backlog need, QueryContext context, Consumer<String> warnings)
+  private void apply(LogStatus log, Backlog need, QueryContext context, Consumer<Warning> warnings)
       throws InterruptedException {
     Duration timeout = Duration.between(Instant.now(), context.deadline()).minus(DEADLINE_MARGIN);
     if (need == Backlog.OPTIONAL) {
@@ -151,7 +154,8 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
           "Nothing was changed. " + hint,
           failure);
     }
-    warnings.accept("The " + cause + ", and remain in its backlog. " + hint);
+    warnings.accept(
+        WarningCode.INCOMPLETE.of("The " + cause + ", and remain in its backlog. " + hint));
   }
 
   private static TableIdentifier nameOf(LogStatus log) {

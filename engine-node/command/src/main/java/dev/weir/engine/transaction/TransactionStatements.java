@@ -1,6 +1,7 @@
 package dev.weir.engine.transaction;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
@@ -100,7 +101,9 @@ public final class TransactionStatements {
   }
 
   private static CommandOutput noTransaction(Progress progress) {
-    progress.warn("No transaction was open, so each earlier statement has committed on its own.");
+    progress.warn(
+        WarningCode.NO_EFFECT.of(
+            "No transaction was open, so each earlier statement has committed on its own."));
     return CommandOutput.status("no transaction is open");
   }
 
@@ -124,7 +127,7 @@ public final class TransactionStatements {
       }
     }
     audit(commit.notes().stream().anyMatch(TransactionNote::getAudited), caller, progress);
-    commit.warnings().forEach(progress::warn);
+    WarningCode.SIDE_EFFECT.ofEach(commit.warnings()).forEach(progress::warn);
     progress.usage().recordCommitted(commit.notes());
     return CommandOutput.status("transaction committed");
   }
@@ -165,7 +168,9 @@ public final class TransactionStatements {
           "RESTORE TABLE returns a table to an earlier snapshot.");
     }
     if (ended.getOutcome() != Outcome.ROLLED_BACK) {
-      progress.warn("The transaction had already ended, for example after the idle timeout.");
+      progress.warn(
+          WarningCode.NO_EFFECT.of(
+              "The transaction had already ended, for example after the idle timeout."));
     }
     audit(ended.getAudited(), caller, progress);
     return CommandOutput.status("transaction rolled back");
@@ -206,10 +211,14 @@ public final class TransactionStatements {
             .build();
     try {
       if (meta.call(stub -> stub.addTransactionNote(request)).getLineageOmitted()) {
-        progress.warn("The statement's lineage is not recorded: the transaction has too much.");
+        progress.warn(
+            WarningCode.INCOMPLETE.of(
+                "The statement's lineage is not recorded: the transaction has too much."));
       }
     } catch (WeirException failure) {
-      progress.warn("The statement's lineage is not recorded: " + failure.getMessage() + ".");
+      progress.warn(
+          WarningCode.INCOMPLETE.of(
+              "The statement's lineage is not recorded: " + failure.getMessage() + "."));
     }
   }
 }

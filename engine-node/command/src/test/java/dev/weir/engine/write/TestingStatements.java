@@ -1,6 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
@@ -208,8 +209,8 @@ public final class TestingStatements implements AutoCloseable {
           public void report(long rows, long bytes, double percent) {}
 
           @Override
-          public void warn(String warning) {
-            warnings.accept(warning);
+          public void warn(Warning warning) {
+            warnings.accept(warning.message());
           }
         });
   }

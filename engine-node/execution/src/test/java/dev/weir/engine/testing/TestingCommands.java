@@ -1,5 +1,6 @@
 package dev.weir.engine.testing;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
@@ -62,5 +63,5 @@ public final class TestingCommands implements CommandRunner {
 
   @Override
   public void applyBacklogs(
-      Descriptor statement, QueryContext context, Consumer<String> warnings) {}
+      Descriptor statement, QueryContext context, Consumer<Warning> warnings) {}
 }

@@ -9,6 +9,7 @@ import dev.weir.contracts.engine.v1.Planned;
 import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.task.PeriodicTask;
@@ -241,8 +242,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
 
     @Override
-    public void warn(String warning) {
-      events.post(RunEvent.newBuilder().setWarning(warning).build());
+    public void warn(Warning warning) {
+      events.post(RunEvent.newBuilder().setCodedWarning(TaskMessages.message(warning)).build());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.weir.contracts.engine.v1.WriteProgress;
 import dev.weir.contracts.engine.v1.WriteServiceGrpc;
 import dev.weir.contracts.engine.v1.WriteStart;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
@@ -15,6 +16,7 @@ import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.wire.ApplyMessages;
+import dev.weir.engine.task.wire.TaskMessages;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.apply.AppliedChanges;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -120,8 +122,8 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
     }
 
     @Override
-    public void warn(String warning) {
-      events.post(WriteEvent.newBuilder().setWarning(warning).build());
+    public void warn(Warning warning) {
+      events.post(WriteEvent.newBuilder().setCodedWarning(TaskMessages.message(warning)).build());
     }
   }
 }

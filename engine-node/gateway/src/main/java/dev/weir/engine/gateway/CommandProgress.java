@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.command.CommandRunner;
@@ -34,7 +35,7 @@ final class CommandProgress implements CommandRunner.Progress {
   }
 
   @Override
-  public void warn(String warning) {
+  public void warn(Warning warning) {
     query.warn(warning);
   }
 

@@ -1,5 +1,7 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.query.QueryStage;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
@@ -27,7 +29,7 @@ class MeteringWatcher implements StatementRunner.Watcher {
   }
 
   @Override
-  public void warn(String warning) {
+  public void warn(Warning warning) {
     query.warn(warning);
   }
 
@@ -40,6 +42,6 @@ class MeteringWatcher implements StatementRunner.Watcher {
   public void progressed(RunTotals totals, List<QueryStage> stages, List<String> warnings) {
     completed(totals);
     query.meter().stages(stages);
-    warnings.forEach(query::warn);
+    WarningCode.TRINO.ofEach(warnings).forEach(query::warn);
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
@@ -82,7 +83,7 @@ final class QueryAttempt extends MeteringWatcher {
   public void planned(PlanTotals totals, DoubleSupplier percent) {
     query.endWait();
     query.meter().plan(totals);
-    totals.warnings().forEach(query::warn);
+    WarningCode.LOSSY_CONVERSION.ofEach(totals.warnings()).forEach(query::warn);
     query.meter().planned(System.nanoTime() - planStart);
     super.planned(totals, percent);
     query.moveTo(QueryState.RUNNING);

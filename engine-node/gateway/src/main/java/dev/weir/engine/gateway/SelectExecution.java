@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
@@ -11,7 +12,6 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.filter.FilterPlan;
-import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
@@ -33,7 +33,6 @@ import dev.weir.engine.task.StatementTask;
 import dev.weir.engine.task.YieldingSink;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
@@ -83,7 +82,9 @@ final class SelectExecution {
     }
     if (query.limits().isTrino() && !runsInGateway(context, statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
-      StringComparisons.inTrino(resolution).forEach(query::warn);
+      WarningCode.SEMANTIC_DIFFERENCE
+          .ofEach(StringComparisons.inTrino(resolution))
+          .forEach(query::warn);
     } else {
       StatementWarnings.ofValues(statement, resolution, context).forEach(query::warn);
     }
@@ -233,9 +234,7 @@ final class SelectExecution {
       throws NodeLostException {
     StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
     // The cache stores no warnings, and only running the query finds these.
-    if (key != null
-        && stored != null
-        && Arrays.stream(Rounding.values()).map(Rounding::warning).noneMatch(query::hasWarning)) {
+    if (key != null && stored != null && !query.hasWarning(WarningCode.ROUNDED_VALUE)) {
       cache.put(key, stored, query.meter().stats());
     }
     return stored;

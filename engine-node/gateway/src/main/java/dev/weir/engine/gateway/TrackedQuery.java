@@ -3,6 +3,8 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Hints;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.OutputAccess;
@@ -50,7 +52,7 @@ final class TrackedQuery implements QueryHandle {
   private final StatementUsage use;
   private final CountDownLatch end = new CountDownLatch(1);
   private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
-  private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
+  private final CopyOnWriteArrayList<Warning> warnings = new CopyOnWriteArrayList<>();
   private volatile List<FilterFinding> filterFindings = List.of();
   private final QueryCanceller canceller;
   private final Consumer<QueryStatus> onFinished;
@@ -243,15 +245,18 @@ final class TrackedQuery implements QueryHandle {
     filterFindings = findings;
   }
 
-  /** Returns whether the query has a warning, or too many to tell. */
-  boolean hasWarning(String warning) {
-    return warnings.contains(warning) || warnings.size() > WARNINGS_MAX;
+  /** Returns whether the query has a warning with this code, or too many to tell. */
+  boolean hasWarning(WarningCode code) {
+    return warnings.stream().anyMatch(warning -> warning.code() == code)
+        || warnings.size() > WARNINGS_MAX;
   }
 
   /** Adds a warning, unless an earlier attempt of the statement has added it. */
-  void warn(String warning) {
+  void warn(Warning warning) {
     warnings.addIfAbsent(
-        warnings.size() < WARNINGS_MAX ? warning : "Further warnings are not shown.");
+        warnings.size() < WARNINGS_MAX
+            ? warning
+            : WarningCode.TOO_MANY_WARNINGS.of("Further warnings are not shown."));
   }
 
   /** Finishes the query successfully, taking ownership of the result reference, if any. */
@@ -260,7 +265,7 @@ final class TrackedQuery implements QueryHandle {
     if (stored != null) {
       columns = stored.columns();
     }
-    ArrowTypeMapping.warningsOf(columns).forEach(this::warn);
+    WarningCode.LOSSY_CONVERSION.ofEach(ArrowTypeMapping.warningsOf(columns)).forEach(this::warn);
     meter.percent(100);
     finish(QueryState.SUCCEEDED);
   }
@@ -328,6 +333,7 @@ final class TrackedQuery implements QueryHandle {
     WeirException e = failure;
     ErrorBody.Detail error = now.isFinal() && e != null ? ErrorBody.of(e, id()).error() : null;
     QueryStats stats = meter.stats();
+    List<Warning> shown = now == QueryState.SUCCEEDED ? List.copyOf(warnings) : waitNotice(now);
     return new QueryStatus(
         id(),
         CredentialRedactor.redact(shownSql, kind == null ? null : history, now),
@@ -339,14 +345,15 @@ final class TrackedQuery implements QueryHandle {
         rowCountsHidden ? stats.withoutRowCounts() : stats,
         error,
         context.submitted().toEpochMilli(),
-        now == QueryState.SUCCEEDED ? warnings : waitNotice(now),
+        shown.stream().map(Warning::message).toList(),
+        shown.isEmpty() ? null : shown.stream().map(warning -> warning.code().name()).toList(),
         access,
         filterFindings);
   }
 
-  private List<String> waitNotice(QueryState now) {
+  private List<Warning> waitNotice(QueryState now) {
     QueueWait wait = now == QueryState.QUEUED ? currentWait() : null;
-    return wait == null ? List.of() : List.of(wait.notice());
+    return wait == null ? List.of() : List.of(WarningCode.QUEUED.of(wait.notice()));
   }
 
   @Override

@@ -4,6 +4,8 @@ import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.bill.Workload;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -44,7 +46,7 @@ record WorkAccount(
    *
    * @throws WeirException BUDGET_EXCEEDED
    */
-  void checkBudgets(Consumer<String> warn) {
+  void checkBudgets(Consumer<Warning> warn) {
     Caller caller = context.caller();
     if (workload == Workload.STREAM) {
       return;
@@ -52,7 +54,9 @@ record WorkAccount(
     meter.requireBudget(caller);
     for (BudgetUse budget : meter.listAlerts(caller.actor())) {
       if (isReadByCallerOnly()) {
-        warn.accept("Budget: " + budget.describe() + ". SHOW BUDGETS lists the figures.");
+        warn.accept(
+            WarningCode.BUDGET.of(
+                "Budget: " + budget.describe() + ". SHOW BUDGETS lists the figures."));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.weir.engine.task;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.query.QueryStage;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.ClusterDirectory;
@@ -50,7 +51,7 @@ public interface StatementRunner extends AutoCloseable {
     default void suspected(boolean suspected) {}
 
     /** Called from any thread with a warning that depends on values. Must not block. */
-    void warn(String warning);
+    void warn(Warning warning);
 
     /** Called when the execution completes. Not called if the sink stopped it early. */
     void completed(RunTotals totals);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
@@ -121,7 +122,7 @@ class MemoryRetryTest {
     public void planned(PlanTotals totals, DoubleSupplier percent) {}
 
     @Override
-    public void warn(String warning) {}
+    public void warn(Warning warning) {}
 
     @Override
     public void completed(RunTotals totals) {}

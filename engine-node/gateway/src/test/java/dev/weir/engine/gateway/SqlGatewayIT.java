@@ -588,6 +588,7 @@ class SqlGatewayIT {
     }
     assertThat(waiting.status().warnings())
         .containsExactly("The query is waiting for the result of an identical running query.");
+    assertThat(waiting.status().warningCodes()).containsExactly("QUEUED");
     running.cancel();
     assertThat(running.await().state()).isEqualTo(QueryState.CANCELLED);
     while (waiting.status().state() != QueryState.RUNNING) {

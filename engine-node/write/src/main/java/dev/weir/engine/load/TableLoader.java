@@ -2,6 +2,8 @@ package dev.weir.engine.load;
 
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -156,16 +158,18 @@ public final class TableLoader {
       requireExists(name, options, context);
     } else if (keyless && replaced) {
       progress.warn(
-          "The replaced table has no primary key. To give it one, load with "
-              + FileOption.PRIMARY_KEY.with("id", options.tool())
-              + ".");
+          WarningCode.SIDE_EFFECT.of(
+              "The replaced table has no primary key. To give it one, load with "
+                  + FileOption.PRIMARY_KEY.with("id", options.tool())
+                  + "."));
     }
     Table existing = relation.isPresent() ? table(relation.get(), options, context) : null;
     if (existing != null && record.isCommitted(existing)) {
       progress.warn(
-          "Nothing was loaded: the table already has the load '"
-              + options.loadId()
-              + "' (an earlier load used the same load ID).");
+          WarningCode.NO_EFFECT.of(
+              "Nothing was loaded: the table already has the load '"
+                  + options.loadId()
+                  + "' (an earlier load used the same load ID)."));
       return WriteResult.EMPTY;
     }
     Progress byteProgress = byteProgress(files.files(), progress);
@@ -270,7 +274,7 @@ public final class TableLoader {
       }
 
       @Override
-      public void warn(String warning) {
+      public void warn(Warning warning) {
         progress.warn(warning);
       }
     };
@@ -323,7 +327,7 @@ public final class TableLoader {
         input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
       try {
         WriteResult result = withNotes(target.write(source), load, input);
-        result.notes().forEach(load.progress()::warn);
+        WarningCode.INPUT_FILE.ofEach(result.notes()).forEach(load.progress()::warn);
         return result;
       } catch (WeirException failure) {
         throw input.locate(failure, load.layout());

@@ -4,6 +4,7 @@ import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.database.content.ContentSummary;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -46,17 +47,23 @@ public final class DependencyWarnings {
    */
   public static List<String> list(
       Callable<List<Dependent>> search, Predicate<ContentSummary> visible, Duration timeout) {
+    return find(search, visible, timeout).orElse(List.of(RemovalWarnings.UNDETERMINED));
+  }
+
+  /** Like {@link #list}, but empty if the search fails. */
+  public static Optional<List<String>> find(
+      Callable<List<Dependent>> search, Predicate<ContentSummary> visible, Duration timeout) {
     // A late search is abandoned, because an interrupt would close an embedded database's file.
     FutureTask<List<Dependent>> task = new FutureTask<>(search);
     Thread.ofVirtual().name("find-dependents").start(task);
     try {
       List<Dependent> dependents = task.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-      return describe(dependents, visible);
+      return Optional.of(describe(dependents, visible));
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("cannot find the content that a change breaks", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return List.of(RemovalWarnings.UNDETERMINED);
+    return Optional.empty();
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param additive the result columns that are plain sums or counts, so that the value under a
  *     filter is a part of the value without it
  * @param joins the joins of the model that the statement uses
+ * @param comparesEqualParts whether the query has a comparison, and a period or range to compare
  */
 public record CompiledQuery(
     String sql,
@@ -24,7 +25,8 @@ public record CompiledQuery(
     Map<String, String> titles,
     List<String> notices,
     List<String> additive,
-    List<ModelJoin> joins) {
+    List<ModelJoin> joins,
+    boolean comparesEqualParts) {
   /**
    * The result column with one character for each dimension: {@code v} for a value, which may be
    * NULL, {@code o} for "Other" and {@code t} for a total.

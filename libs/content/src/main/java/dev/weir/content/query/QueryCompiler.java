@@ -67,13 +67,6 @@ public final class QueryCompiler {
     return !QueryRules.listComparedPeriods(query).isEmpty();
   }
 
-  /**
-   * Like {@link #comparesPeriods}, but false if the statement has no period or range to compare.
-   */
-  public static boolean comparesEqualParts(StructuredQuery query, CompiledQuery compiled) {
-    return comparesPeriods(query) && !compiled.notices().contains(QueryNotices.NEEDS_RANGE);
-  }
-
   /** Returns whether the rows of a query are periods, some of which may be incomplete. */
   public static boolean groupsByPeriod(StructuredQuery query) {
     return !query.listsRows() && QueryRules.findTimeAxis(query).isPresent();
@@ -95,7 +88,8 @@ public final class QueryCompiler {
         QueryPresentation.titles(query, source),
         QueryNotices.list(query, terms, fields, options),
         QueryPresentation.additive(query, source),
-        fields.usedJoins());
+        fields.usedJoins(),
+        comparesPeriods(query) && terms.axis() != null);
   }
 
   /**

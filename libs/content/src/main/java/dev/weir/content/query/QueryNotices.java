@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Words the caveats of a query that is valid but may be misread. Pure functions. */
 final class QueryNotices {
-  static final String NEEDS_RANGE =
+  private static final String NEEDS_RANGE =
       "The comparison needs a date range. Set a date filter with a first day that is not after its last day, or group by a period.";
 
   private QueryNotices() {}

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param submittedEpochMillis when the query was submitted
  * @param warnings user-facing warnings of a successful statement, or the reason for which a queued
  *     statement waits; usually empty
+ * @param warningCodes the name of each warning's {@link dev.weir.contracts.error.WarningCode}; null
+ *     if there is no warning, or if the status was stored without codes
  * @param access the permissions with which its rows and error were produced; null if an earlier
  *     version stored the status. Not part of the REST API
  * @param filterFindings how the request's filters applied through joins. Not part of the REST API
@@ -40,6 +42,7 @@ public record QueryStatus(
     ErrorBody.@Nullable Detail error,
     long submittedEpochMillis,
     List<String> warnings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> warningCodes,
     @Nullable OutputAccess access,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FilterFinding> filterFindings) {
   /**
@@ -69,7 +72,7 @@ public record QueryStatus(
     filterFindings = filterFindings == null ? List.of() : filterFindings;
   }
 
-  /** Creates the status of a query without filters. */
+  /** Creates the status of a query without filters or warning codes. */
   public QueryStatus(
       String id,
       String sql,
@@ -95,6 +98,7 @@ public record QueryStatus(
         error,
         submittedEpochMillis,
         warnings,
+        null,
         access,
         List.of());
   }
@@ -161,6 +165,7 @@ public record QueryStatus(
         copy.error,
         copy.submittedEpochMillis,
         copy.warnings,
+        copy.warnings.isEmpty() ? null : warningCodes,
         copy.access,
         filterFindings);
   }

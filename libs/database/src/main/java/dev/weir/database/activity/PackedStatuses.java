@@ -81,6 +81,8 @@ record PackedStatuses(List<QueryStatus> templates, List<long[]> executions) {
         status.error(),
         execution[1],
         status.warnings(),
-        status.access());
+        status.warningCodes(),
+        status.access(),
+        List.of());
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.ResultColumn;
@@ -73,7 +74,7 @@ public interface CommandRunner {
    * @throws dev.weir.contracts.error.WeirException UNAVAILABLE or DEADLINE_EXCEEDED if the
    *     statement must not run
    */
-  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
+  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<Warning> warnings)
       throws InterruptedException;
 
   /**
@@ -150,7 +151,7 @@ public interface CommandRunner {
      * Adds a warning to the statement's status. The warning is shown only if the statement
      * succeeds.
      */
-    default void warn(String warning) {}
+    default void warn(Warning warning) {}
 
     /**
      * Reports the result of RETURNING, as an Arrow IPC stream. The last report counts if the

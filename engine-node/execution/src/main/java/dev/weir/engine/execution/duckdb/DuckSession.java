@@ -2,6 +2,7 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.PinnedTable;
@@ -121,7 +122,7 @@ public final class DuckSession implements SqlSession {
   }
 
   @Override
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return StatementWarnings.ofPlan(parsed, plan, Objects.requireNonNull(examined));
   }
 

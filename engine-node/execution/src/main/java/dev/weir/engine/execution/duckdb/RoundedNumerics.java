@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.function.Rounding;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -61,7 +62,7 @@ public final class RoundedNumerics {
         .map(
             warnings ->
                 context.deliversWarnings()
-                    ? cause -> warnings.accept(cause.warning())
+                    ? cause -> warnings.accept(WarningCode.ROUNDED_VALUE.of(cause.warning()))
                     : cause -> refuse(cause, "Flight SQL cannot send a warning"));
   }
 

@@ -1,6 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -27,7 +29,7 @@ public final class StatementWarnings {
   private StatementWarnings() {}
 
   /** Returns the warnings about values. They need no plan, so a cached result has them too. */
-  public static List<String> ofValues(
+  public static List<Warning> ofValues(
       ParsedStatement statement, Resolution resolution, QueryContext context) {
     List<@Nullable Object> parameters = ComparedValues.parametersOf(context.request());
     List<String> differences =
@@ -58,16 +60,21 @@ public final class StatementWarnings {
         !differences.isEmpty() && resolution.hasTranslatedView()
             ? context.withTranslated(true)
             : context;
-    return Stream.concat(reader.checkDifferences(differences).stream(), losses.stream()).toList();
+    return Stream.concat(
+            reader.checkDifferences(differences).stream(),
+            losses.stream().map(WarningCode.LOSSY_CONVERSION::of))
+        .toList();
   }
 
   /** Returns all warnings of the query inside a command. */
-  public static List<String> ofPlan(
+  public static List<Warning> ofPlan(
       ParsedStatement statement, StatementPlan plan, QueryContext context) {
     return Stream.of(
             ofValues(statement, plan.resolution(), context).stream(),
             context.checkDifferences(SequenceCalls.warnings(statement)).stream(),
-            plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
+            plan.hot().values().stream()
+                .flatMap(scan -> scan.warnings().stream())
+                .map(WarningCode.LOSSY_CONVERSION::of))
         .flatMap(warnings -> warnings)
         .toList();
   }

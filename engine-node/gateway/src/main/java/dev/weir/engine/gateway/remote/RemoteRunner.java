@@ -220,7 +220,7 @@ final class RemoteRunner implements StatementRunner {
         case BATCH -> result.batch(event.getBatch());
         case PERCENT -> progress.percent = event.getPercent();
         case SUSPECTED -> progress.suspected = event.getSuspected();
-        case WARNING -> watcher.warn(event.getWarning());
+        case CODED_WARNING -> watcher.warn(TaskMessages.warning(event.getCodedWarning()));
         case DONE -> {
           watcher.completed(totals(event.getDone()));
           result.end();

@@ -5,6 +5,7 @@ import dev.weir.contracts.engine.v1.WriteInput;
 import dev.weir.contracts.engine.v1.WriteProgress;
 import dev.weir.contracts.engine.v1.WriteServiceGrpc.WriteServiceStub;
 import dev.weir.contracts.engine.v1.WriteStart;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteTask;
@@ -65,13 +66,16 @@ final class RemoteWrite {
         throw failure;
       }
       if (task.isCompaction()) {
-        progress.warn("An interrupted attempt compacted further files, which are not counted.");
+        progress.warn(
+            WarningCode.INCOMPLETE.of(
+                "An interrupted attempt compacted further files, which are not counted."));
         throw failure;
       }
       progress.warn(
-          "The write was committed, but it was interrupted before the compute node reported its "
-              + "result. Notes about the input files and their rejected rows are missing, if there "
-              + "were any.");
+          WarningCode.INCOMPLETE.of(
+              "The write was committed, but it was interrupted before the compute node reported its "
+                  + "result. Notes about the input files and their rejected rows are missing, if there "
+                  + "were any."));
       return new WriteOutcome(committed, 0, prepared);
     } finally {
       call.cancel("the gateway has ended the write", null);
@@ -133,7 +137,7 @@ final class RemoteWrite {
           WriteProgress now = event.getProgress();
           progress.report(now.getRows(), now.getBytes(), now.getPercent());
         }
-        case WARNING -> progress.warn(event.getWarning());
+        case CODED_WARNING -> progress.warn(TaskMessages.warning(event.getCodedWarning()));
         case RETURNED -> progress.returned(event.getReturned().toByteArray());
         case LINEAGE -> WriteMessages.reportLineage(event.getLineage(), progress);
         case PREPARED -> prepared = ApplyMessages.applied(event.getPrepared());

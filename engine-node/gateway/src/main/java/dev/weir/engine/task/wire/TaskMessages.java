@@ -1,5 +1,6 @@
 package dev.weir.engine.task.wire;
 
+import dev.weir.contracts.engine.v1.CodedWarning;
 import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Filter;
 import dev.weir.contracts.engine.v1.Neighbour;
@@ -8,6 +9,8 @@ import dev.weir.contracts.engine.v1.Queued;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.Warning;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
@@ -160,5 +163,16 @@ public final class TaskMessages {
             ? new SourcePosition(at.getLine(), at.getColumn(), at.getLength())
             : null,
         null);
+  }
+
+  public static CodedWarning message(Warning warning) {
+    return CodedWarning.newBuilder()
+        .setCode(warning.code().name())
+        .setMessage(warning.message())
+        .build();
+  }
+
+  public static Warning warning(CodedWarning message) {
+    return WarningCode.valueOf(message.getCode()).of(message.getMessage());
   }
 }

@@ -8,6 +8,7 @@ import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -95,10 +96,14 @@ final class DynamicTableStatements {
         .ifPresent(
             reason ->
                 progress.warn(
-                    "The table is recomputed twice per target lag, even if no source has changed, because "
-                        + reason
-                        + "."));
-    catalog.findScheduleWarning(context.caller()).ifPresent(progress::warn);
+                    WarningCode.SIDE_EFFECT.of(
+                        "The table is recomputed twice per target lag, even if no source has changed, because "
+                            + reason
+                            + ".")));
+    catalog
+        .findScheduleWarning(context.caller())
+        .map(WarningCode.BROKEN_DEPENDENT::of)
+        .ifPresent(progress::warn);
     // The definition is stored first, so that a committed table always has one.
     store.create(definition);
     RefreshTask.Creation creation =
@@ -119,7 +124,9 @@ final class DynamicTableStatements {
     try {
       runner.requireWritable(name, context);
     } catch (WeirException denied) {
-      progress.warn("Refreshes fail until you have INSERT and DELETE on all rows of " + name + ".");
+      progress.warn(
+          WarningCode.BROKEN_DEPENDENT.of(
+              "Refreshes fail until you have INSERT and DELETE on all rows of " + name + "."));
     }
     return "dynamic table " + name + (existing.isPresent() ? " replaced" : " created");
   }

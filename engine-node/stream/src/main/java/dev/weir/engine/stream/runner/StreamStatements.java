@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.runner;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
@@ -166,8 +167,9 @@ public final class StreamStatements implements StreamCommands {
       records.update(name, stored -> stored.filter(stream -> stream.current() != null));
     } else if (remaining.isPresent()) {
       progress.warn(
-          "The stream has not released its source yet, and keeps trying. Run SHOW STREAMS for the"
-              + " cause, or give up with DROP STREAM … FORCE.");
+          WarningCode.INCOMPLETE.of(
+              "The stream has not released its source yet, and keeps trying. Run SHOW STREAMS for the"
+                  + " cause, or give up with DROP STREAM … FORCE."));
       return CommandOutput.status("stream " + name + " is being dropped");
     }
     return CommandOutput.status("stream " + name + " dropped");
@@ -176,9 +178,10 @@ public final class StreamStatements implements StreamCommands {
   private static void warnOfSlot(Epoch epoch, String cause, Progress progress) {
     if (epoch.connection() != null) {
       progress.warn(
-          "The replication slot %s was not dropped, because %s. Unless another warehouse reads it,"
-                  .formatted(epoch.slot(), cause)
-              + " drop it in PostgreSQL, where it retains WAL.");
+          WarningCode.INCOMPLETE.of(
+              "The replication slot %s was not dropped, because %s. Unless another warehouse reads it,"
+                      .formatted(epoch.slot(), cause)
+                  + " drop it in PostgreSQL, where it retains WAL."));
     }
   }
 

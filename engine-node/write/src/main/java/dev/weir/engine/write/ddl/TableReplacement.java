@@ -1,6 +1,7 @@
 package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
@@ -126,15 +127,16 @@ public final class TableReplacement {
     if (loaded.properties().containsKey(ConstraintRule.PROPERTY)
         && !draft.properties().containsKey(ConstraintRule.PROPERTY)) {
       progress.warn(
-          "The new table "
-              + name
-              + " lacks the CHECK and UNIQUE constraints of the old one. ALTER TABLE … ADD CONSTRAINT adds them.");
+          WarningCode.SIDE_EFFECT.of(
+              "The new table "
+                  + name
+                  + " lacks the CHECK and UNIQUE constraints of the old one. ALTER TABLE … ADD CONSTRAINT adds them."));
     }
     String version = loaded.properties().get(StreamOptions.VERSION_COLUMN);
     if (version != null
         && !draft.properties().containsKey(StreamOptions.VERSION_COLUMN)
         && !definition.resets().contains(StreamOptions.VERSION_COLUMN)) {
-      progress.warn(lostVersionColumn(name.toString(), version));
+      progress.warn(WarningCode.SIDE_EFFECT.of(lostVersionColumn(name.toString(), version)));
     }
   }
 

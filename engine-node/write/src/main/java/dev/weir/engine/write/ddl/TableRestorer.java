@@ -1,6 +1,7 @@
 package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
@@ -261,7 +262,9 @@ public final class TableRestorer {
 
   private static void warn(Progress progress, List<String> columns, String fact) {
     if (!columns.isEmpty()) {
-      progress.warn("These columns " + fact + ": " + String.join(", ", columns) + ".");
+      progress.warn(
+          WarningCode.SIDE_EFFECT.of(
+              "These columns " + fact + ": " + String.join(", ", columns) + "."));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.write.dml;
 
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
@@ -114,7 +115,7 @@ public final class StagedQuery implements SqlSession {
   }
 
   @Override
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return List.of();
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.execution.duckdb.EngineError;
@@ -59,7 +60,7 @@ public final class CancellableSqlRunner {
   }
 
   /** Adds a warning to the result of the statement. */
-  public void warn(String warning) {
+  public void warn(Warning warning) {
     progress.warn(warning);
   }
 

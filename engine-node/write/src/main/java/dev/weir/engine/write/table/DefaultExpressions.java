@@ -3,6 +3,7 @@ package dev.weir.engine.write.table;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -105,7 +106,9 @@ public final class DefaultExpressions {
     }
     var unused = sql(column, type, logical, expression);
     if (RoundedNumerics.mayRound(expression)) {
-      WarningScope.find().ifPresent(scope -> listWarnings(expression).forEach(scope));
+      WarningScope.find()
+          .ifPresent(
+              scope -> WarningCode.ROUNDED_VALUE.ofEach(listWarnings(expression)).forEach(scope));
     }
   }
 
