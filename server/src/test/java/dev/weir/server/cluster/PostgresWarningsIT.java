@@ -66,16 +66,7 @@ class PostgresWarningsIT {
     assertThat(warning("SELECT doc::jsonb -> 0, doc -> 1, doc -> '0' FROM shirts")).isEmpty();
     assertThat(warning("SELECT scale(p) FROM shirts")).contains("min_scale");
     assertThat(warning("CREATE TABLE scales AS SELECT scale(p) FROM shirts")).contains("min_scale");
-    for (String value :
-        List.of(
-            "'0.0004'::numeric",
-            "CAST('abc' AS varchar(2))",
-            "substr('abc', -1)",
-            "(ARRAY[1])[-1]",
-            "to_hex(255)",
-            "1.0 / 3")) {
-      assertThat(warning("SELECT version(), " + value)).as(value).contains("DuckDB's rules");
-    }
+    assertThat(warning("SELECT scale(relnatts::numeric) FROM pg_class")).contains("min_scale");
     assertThat(warning("SELECT upper(relname) AS date, NULL::numeric FROM pg_class")).isEmpty();
   }
 

@@ -184,7 +184,7 @@ final class ArrayRules {
       operands.addAll(Operand.sql(translation.get(constructor.operands())));
     } else if (array instanceof Expr.Cast cast
         && !cast.tryCast()
-        && Types.isArray(cast.type())
+        && cast.type().isList()
         && cast.operand() instanceof Expr.Operation constructor
         && constructor.operator() == Operator.ARRAY) {
       // pg_dump writes the IN of a CHECK constraint this way, where a subquery is not allowed.

@@ -29,7 +29,7 @@ final class Casts {
   Operand rewrite(Expr.Cast cast, Fragment rebuilt) {
     if (cast.tryCast() || !Translation.isWritten(cast)) {
       return Operand.of(
-          rebuilt, Types.isArray(cast.type()) ? Kind.OTHER : kind(types.internalName(cast.type())));
+          rebuilt, cast.type().isList() ? Kind.OTHER : kind(types.internalName(cast.type())));
     }
     return cast(cast.operand(), cast.type());
   }
@@ -55,13 +55,13 @@ final class Casts {
 
   Operand cast(Expr operand, Expr.TypeName type) {
     Operand value = translation.get(operand);
-    if (!Types.isArray(type)) {
+    if (!type.isList()) {
       return isUnbounded(type)
           ? value.with(unbounded(value, findPlaces(operand)), Kind.NUMERIC)
           : scalar(value, type, !Translation.isWritten(operand));
     }
     Expr.TypeName element = type;
-    while (Types.isArray(element)) {
+    while (element.isList()) {
       element = Types.element(element);
     }
     Expr.TypeName scalar = element;

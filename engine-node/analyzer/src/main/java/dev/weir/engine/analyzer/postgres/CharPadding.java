@@ -51,7 +51,7 @@ final class CharPadding {
   /** Returns 0 unless the node is a cast to {@code char(n)}. */
   int length(Node node) {
     return node instanceof Expr.Cast cast
-            && !Types.isArray(cast.type())
+            && !cast.type().isList()
             && types.internalName(cast.type()).equals("bpchar")
         ? Types.parameter(cast.type(), 0, 0)
         : 0;

@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.analyzer.syntax.SqlPrinter;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.analyzer.syntax.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.TreeEditor;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,19 +31,40 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresRewriter {
   private static final String SELECT = "SELECT ";
 
+  /** Rules for the functions and types that only one kind of query has. */
+  @FunctionalInterface
+  public interface Extension {
+    /**
+     * Returns the replacement of a node, or {@code translated} itself to retain it.
+     *
+     * @param translated the dialect's replacement of the node
+     * @param editor has the replacements of the node's children
+     */
+    Fragment rewrite(Node node, Fragment translated, TreeEditor editor);
+  }
+
   private record Parsed(Dialect dialect, Query query) {}
 
   private final SyntaxConverter converter;
   private final SqlPrinter printer;
   private final Consumer<String> warnings;
   private final List<String> arguments;
+  private final Extension extension;
 
   public PostgresRewriter(SyntaxConverter converter) {
-    this(converter, _ -> {}, List.of());
+    this(converter, (_, translated, _) -> translated);
+  }
+
+  public PostgresRewriter(SyntaxConverter converter, Extension extension) {
+    this(converter, extension, _ -> {}, List.of());
   }
 
   private PostgresRewriter(
-      SyntaxConverter converter, Consumer<String> warnings, List<String> arguments) {
+      SyntaxConverter converter,
+      Extension extension,
+      Consumer<String> warnings,
+      List<String> arguments) {
+    this.extension = extension;
     this.arguments = arguments;
     this.warnings = warnings;
     this.converter = converter;
@@ -51,12 +73,12 @@ public final class PostgresRewriter {
 
   /** Returns a rewriter that reports where a result may still differ from PostgreSQL's. */
   PostgresRewriter reportingTo(Consumer<String> receiver) {
-    return new PostgresRewriter(converter, receiver, arguments);
+    return new PostgresRewriter(converter, extension, receiver, arguments);
   }
 
   /** Returns a rewriter for the body of a macro with these parameters. */
   PostgresRewriter inMacro(List<String> names) {
-    return new PostgresRewriter(converter, warnings, names);
+    return new PostgresRewriter(converter, extension, warnings, names);
   }
 
   /**
@@ -142,8 +164,7 @@ public final class PostgresRewriter {
     FromRules from = new FromRules(translation);
     for (Node node : parsed.query().findAll(Node.class).reversed()) {
       Fragment rebuilt = translation.rebuild(node);
-      translation.set(
-          node,
+      Operand translated =
           switch (node) {
             case Expr expression -> expressions.rewrite(expression, rebuilt);
             case Query.Select select -> Operand.of(selects.rewrite(select));
@@ -153,7 +174,9 @@ public final class PostgresRewriter {
             case Query.OrderBy order -> Operand.of(rewriteOrder(translation, order));
             case FromItem item -> Operand.of(from.rewrite(item, rebuilt));
             case Query _, Query.Cte _, Query.Modifier _ -> Operand.of(rebuilt);
-          });
+          };
+      Fragment extended = extension.rewrite(node, translated.sql(), translation.editor());
+      translation.set(node, extended == translated.sql() ? translated : Operand.of(extended));
     }
     return printer.print(parsed.query(), translation.editor());
   }

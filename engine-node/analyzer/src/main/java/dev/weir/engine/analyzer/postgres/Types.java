@@ -62,12 +62,6 @@ final class Types {
     return type;
   }
 
-  static boolean isArray(Expr.TypeName type) {
-    return (type.name().equals("LIST") || type.name().equals("ARRAY"))
-        && !type.parameters().isEmpty()
-        && type.parameters().getFirst() instanceof Expr.TypeName;
-  }
-
   static Expr.TypeName element(Expr.TypeName array) {
     return (Expr.TypeName) array.parameters().getFirst();
   }
@@ -88,7 +82,7 @@ final class Types {
   /** Returns the name of a type, or of its elements, in {@code pg_type}, such as {@code int4}. */
   String internalName(Expr.TypeName type) {
     Expr.TypeName scalar = type;
-    while (isArray(scalar)) {
+    while (scalar.isList()) {
       scalar = element(scalar);
     }
     String name =
@@ -112,7 +106,7 @@ final class Types {
   }
 
   Fragment rewrite(Expr.TypeName type, Fragment rebuilt) {
-    if (isArray(type)) {
+    if (type.isList()) {
       // PostgreSQL ignores the declared length of an array.
       return Fragment.listType(translation.get(element(type)).sql());
     }

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +190,21 @@ public sealed interface Expr extends Node {
   record Cast(Origin origin, Expr operand, TypeName type, boolean tryCast) implements Expr {}
 
   /** A type by its uppercase qualified name. The parameters are literals or nested types. */
-  record TypeName(Origin origin, String name, List<Expr> parameters) implements Expr {}
+  record TypeName(Origin origin, String name, List<Expr> parameters) implements Expr {
+    /** Returns whether this is a list or an array, whose element type is the first parameter. */
+    public boolean isList() {
+      return (name.equals("LIST") || name.equals("ARRAY"))
+          && !parameters.isEmpty()
+          && parameters.getFirst() instanceof TypeName;
+    }
+
+    /** Returns the lowercase name of the type or of its elements, without a schema. */
+    public String baseName() {
+      return isList()
+          ? ((TypeName) parameters.getFirst()).baseName()
+          : name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** A lambda function. With {@code arrow}, it may also be the JSON operator {@code ->}. */
   record Lambda(Origin origin, Expr parameters, Expr body, boolean arrow) implements Expr {}

@@ -52,8 +52,6 @@ final class CatalogDatabase implements AutoCloseable {
       """
       SET GLOBAL TimeZone = 'UTC';
       SET GLOBAL errors_as_json = true;
-      SET GLOBAL integer_division = true;
-      SET GLOBAL default_null_order = 'nulls_last_on_asc_first_on_desc';
       SET enable_external_access = false;
       SET allowed_configs = ['TimeZone'];
       SET lock_configuration = true""";

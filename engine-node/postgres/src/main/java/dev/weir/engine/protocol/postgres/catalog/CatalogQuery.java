@@ -8,11 +8,18 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.postgres.PostgresRewriter;
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
+import dev.weir.engine.analyzer.postgres.TranslatedStatement;
+import dev.weir.engine.analyzer.scope.Scope;
 import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
+import dev.weir.engine.analyzer.syntax.SyntaxTree;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.MainKeyword;
 import dev.weir.sql.SqlLexer;
-import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import java.util.ArrayList;
@@ -20,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  * @param sql the checked query in DuckDB's dialect
  * @param readsRelations false if it only calls functions
  * @param keys select the only tables and views that matter to the result; null if any may matter
+ * @param warnings the differences from PostgreSQL that remain
  */
-record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationKey> keys) {
+record CatalogQuery(
+    String sql, boolean readsRelations, @Nullable List<RelationKey> keys, List<String> warnings) {
   private static final int LENGTH_MAX = 1 << 20;
 
   /** How strongly the words of a statement suggest a catalog query. */
@@ -74,10 +84,9 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
    * @throws WeirException if it names a system relation and is invalid or not allowed
    */
   static Optional<CatalogQuery> parse(
-      String sql, Evidence evidence, StatementParser parser, Map<String, Set<String>> provided) {
-    ParsedStatement parsed;
+      String sql, Evidence evidence, SyntaxConverter converter, Map<String, Set<String>> provided) {
     try {
-      parsed = translate(sql, parser);
+      return translate(sql, evidence, converter, provided);
     } catch (WeirException e) {
       if (evidence == Evidence.FUNCTION) {
         // The engine either understands the statement or reports the error with its position.
@@ -86,26 +95,6 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
       // A position would refer to the translated text.
       throw new WeirException(e.code(), SystemFunctions.withoutPrefix(e.getMessage()), e.hint(), e);
     }
-    List<List<String>> tables = parsed.references().stream().map(TableReference::path).toList();
-    for (List<String> table : tables) {
-      if (SystemRelations.withoutSchema(table).size() < table.size()) {
-        throw new WeirException(
-            ErrorCode.TABLE_NOT_FOUND,
-            "relation \"" + String.join(".", table) + "\" does not exist",
-            "Weir emulates a part of PostgreSQL's catalog. Query pg_class to list its relations.");
-      }
-    }
-    String translated = parsed.text().text();
-    boolean callsFunction = evidence == Evidence.RELATION || SystemFunctions.isCalledIn(translated);
-    return tables.stream().allMatch(SystemRelations::isEngineName)
-            && callsFunction
-            && !parsed.hasUnknownPivots()
-        ? Optional.of(
-            new CatalogQuery(
-                withTableOids(parsed),
-                !tables.isEmpty(),
-                RelationPruning.findKeys(parsed, provided).orElse(null)))
-        : Optional.empty();
   }
 
   /**
@@ -142,18 +131,57 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
     return EditedText.of(sql, edits).text();
   }
 
-  private static ParsedStatement translate(String sql, StatementParser parser) {
+  private static Optional<CatalogQuery> translate(
+      String sql, Evidence evidence, SyntaxConverter converter, Map<String, Set<String>> provided) {
     if (sql.length() > LENGTH_MAX) {
       throw new WeirException(
           ErrorCode.STATEMENT_TOO_LARGE,
           "the catalog query is longer than " + LENGTH_MAX + " characters",
           "Ask for fewer objects at a time.");
     }
-    try {
-      return parser.parse(QueryTranslator.translate(sql));
-    } catch (SqlSyntaxException e) {
-      throw new WeirException(
-          ErrorCode.SYNTAX_ERROR, e.getMessage(), "Correct the query and run it again.", e);
+    String simplified = SystemNames.simplify(sql);
+    // A query of other tables may be in DuckDB's dialect, so it must not reach the translator.
+    SyntaxTree written = SyntaxTree.parse(converter, Dialect.read(simplified).query().text());
+    if (written.statements().stream().anyMatch(query -> readsOtherTable(query, Scope::fold))) {
+      return Optional.empty();
     }
+    TranslatedStatement translated =
+        new StatementTranslator(new PostgresRewriter(converter, new CatalogRules()))
+            .translate(simplified);
+    ParsedStatement parsed =
+        new StatementParser(converter, SystemFunctions.POLICY).parse(translated.sql());
+    if (readsOtherTable(parsed.root(), name -> name)
+        || parsed.hasUnknownPivots()
+        || (evidence == Evidence.FUNCTION && !SystemFunctions.isCalledIn(parsed.root()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CatalogQuery(
+            withTableOids(parsed),
+            !parsed.tables().isEmpty(),
+            RelationPruning.findKeys(parsed, provided).orElse(null),
+            translated.warnings()));
+  }
+
+  /**
+   * Returns whether a query reads anything but system relations.
+   *
+   * @throws WeirException TABLE_NOT_FOUND for an unknown relation of a system schema
+   */
+  private static boolean readsOtherTable(Query query, UnaryOperator<String> folding) {
+    List<List<String>> tables =
+        query.findAll(FromItem.Table.class).stream()
+            .filter(table -> table.findCte() == null)
+            .map(table -> table.path().stream().map(folding).toList())
+            .toList();
+    for (List<String> table : tables) {
+      if (SystemRelations.withoutSchema(table).size() < table.size()) {
+        throw new WeirException(
+            ErrorCode.TABLE_NOT_FOUND,
+            "relation \"" + String.join(".", table) + "\" does not exist",
+            "Weir emulates a part of PostgreSQL's catalog. Query pg_class to list its relations.");
+      }
+    }
+    return !tables.stream().allMatch(SystemRelations::isEngineName);
   }
 }

@@ -160,10 +160,12 @@ final class CatalogResults {
     String name = meta.getColumnName(column);
     String type = meta.getColumnTypeName(column);
     if (SystemRelations.holdsFunction(name, type)) {
-      return SystemFunctions.call("regprocout", "#" + column);
+      return SystemFunctions.nameOf("regprocout") + "(#" + column + ")";
     }
     // An array of names is the result of a cast such as regtype[].
-    return Term.VECTORS.contains(name) && type.endsWith("[]") && !type.equals("VARCHAR[]")
+    return SystemRelations.VECTORS.contains(name)
+            && type.endsWith("[]")
+            && !type.equals("VARCHAR[]")
         ? "array_to_string(#" + column + ", ' ')"
         : null;
   }

@@ -5,17 +5,14 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenCursor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes identifiers, arrays and format strings as PostgreSQL does. Stateless. */
+/** Reads and writes identifiers and format strings as PostgreSQL does. Stateless. */
 final class PostgresText {
-  private static final Pattern ELEMENT =
-      Pattern.compile("\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"\\s*+|([^,\"{}\\\\]++))(,|$)");
   private static final Pattern PLACEHOLDER = Pattern.compile("%(?:(\\d{1,2})\\$)?(.?)");
 
   /** Limits the heap that one call of {@code format} can use. */
@@ -44,29 +41,6 @@ final class PostgresText {
           "Put names with special characters in double quotes.",
           e);
     }
-  }
-
-  /** Returns the elements of a one-dimensional array literal. */
-  static List<@Nullable String> parseArray(String literal) {
-    String text = literal.strip();
-    if (!text.startsWith("{") || !text.endsWith("}")) {
-      throw malformedArray();
-    }
-    String body = text.substring(1, text.length() - 1).strip();
-    List<@Nullable String> elements = new ArrayList<>();
-    Matcher element = ELEMENT.matcher(body);
-    for (int at = 0; at < body.length(); at = element.end()) {
-      if (!element.region(at, body.length()).lookingAt()) {
-        throw malformedArray();
-      }
-      if (element.group(1) != null) {
-        elements.add(element.group(1).replaceAll("\\\\(.)", "$1"));
-      } else {
-        String plain = element.group(2).strip();
-        elements.add(plain.equalsIgnoreCase("NULL") ? null : plain);
-      }
-    }
-    return elements;
   }
 
   /** Implements {@code format} with the conversions {@code s}, {@code I} and {@code L}. */
@@ -109,12 +83,5 @@ final class PostgresText {
   private static WeirException badFormat(String problem) {
     return new WeirException(
         ErrorCode.VALUE_ERROR, "format() " + problem, "Pass one value for each %s, %I or %L.");
-  }
-
-  private static WeirException malformedArray() {
-    return new WeirException(
-        ErrorCode.VALUE_ERROR,
-        "the string is not a one-dimensional array",
-        "Write an array as '{a,\"b c\"}' or ARRAY['a', 'b c'].");
   }
 }

@@ -21,23 +21,13 @@ record QueryScopes(ParsedStatement query) {
     }
   }
 
-  /** Returns the tables, subqueries and functions that a FROM item joins. */
-  static List<FromItem> leaves(FromItem item) {
-    if (!(item instanceof FromItem.Join join)) {
-      return List.of(item);
-    }
-    List<FromItem> leaves = new ArrayList<>(leaves(join.left()));
-    leaves.addAll(leaves(join.right()));
-    return leaves;
-  }
-
   /**
    * Resolves an expression that is a column.
    *
    * @param scope the FROM clause, or the join in whose condition the expression is
    */
   Optional<Column> resolve(Expr expression, FromItem scope) {
-    if (!(expression instanceof Expr.Column column)) {
+    if (!(expression.unwidened() instanceof Expr.Column column)) {
       return Optional.empty();
     }
     List<String> path = column.path();
@@ -46,12 +36,12 @@ record QueryScopes(ParsedStatement query) {
             || (path.size() == 3
                 && path.getFirst().equals(SystemRelations.ENGINE_INFORMATION_SCHEMA));
     if (!qualified) {
-      return path.size() == 1 ? findOnly(leaves(scope), path.getLast()) : Optional.empty();
+      return path.size() == 1 ? findOnly(scope.leaves(), path.getLast()) : Optional.empty();
     }
     String label = path.get(path.size() - 2);
     for (FromItem from = scope; from != null; from = findOuter(from).orElse(null)) {
       List<FromItem> named =
-          leaves(from).stream().filter(item -> item.label().equalsIgnoreCase(label)).toList();
+          from.leaves().stream().filter(item -> item.label().equalsIgnoreCase(label)).toList();
       if (!named.isEmpty()) {
         return named.size() == 1 ? findOnly(named, path.getLast()) : Optional.empty();
       }

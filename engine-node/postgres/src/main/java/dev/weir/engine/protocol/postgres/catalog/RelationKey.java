@@ -32,7 +32,7 @@ record RelationKey(Kind kind, @Nullable String literal, int parameter) {
 
   /** Returns the key for an expression; empty unless it is a literal or a parameter. */
   static Optional<RelationKey> of(Kind kind, Expr expression) {
-    return switch (expression) {
+    return switch (expression.unwidened()) {
       case Expr.Cast cast when preserves(kind, cast.type().name()) -> of(kind, cast.operand());
       case Expr.Call call when kind == Kind.OID -> ofLookup(call);
       case Expr.Literal value when value.kind() == Expr.LiteralKind.STRING ->

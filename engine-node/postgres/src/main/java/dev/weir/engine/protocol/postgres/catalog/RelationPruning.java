@@ -12,12 +12,12 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the few tables and views on which the result of a catalog query depends, so that the others
@@ -33,20 +33,23 @@ final class RelationPruning {
 
   /** The system relations whose rows do not depend on the tables and views. */
   private static final Set<String> INDEPENDENT =
-      QueryTranslator.words(
+      SystemRelations.words(
           """
           character_sets pg_am pg_collation pg_database pg_enum pg_language pg_namespace pg_proc pg_roles
           pg_settings pg_tablespace pg_timezone_names pg_type pg_user schemata""");
 
   private static final Set<String> OID_COLUMNS =
-      QueryTranslator.words(
+      SystemRelations.words(
           "adrelid attrelid conindid conrelid indexrelid indrelid objid objoid refobjid seqrelid");
 
   /** The functions whose result belongs to the same table as their first argument. */
   private static final Set<String> SAME_TABLE =
-      Stream.of("regclass", "regclassout", "pg_get_serial_sequence")
-          .map(SystemFunctions::nameOf)
-          .collect(Collectors.toSet());
+      Set.of(
+          Expr.WIDEN,
+          "pg_op_text",
+          SystemFunctions.nameOf("regclass"),
+          SystemFunctions.nameOf("regclassout"),
+          SystemFunctions.nameOf("pg_get_serial_sequence"));
 
   /** These columns have values only for a foreign key, with which all relations are loaded. */
   private static final Set<String> FOREIGN_COLUMNS = Set.of("confrelid", "unique_constraint_name");
@@ -171,13 +174,13 @@ final class RelationPruning {
                 !(column.relation().startsWith("constraint_") && column.name().equals("table_name"))
                     && !column.name().equals("conindid")
                     && !column.name().equals("refobjid"))
-        .filter(column -> QueryScopes.leaves(filtered).contains(column.table()));
+        .filter(column -> filtered.leaves().contains(column.table()));
   }
 
   private void addEquality(Column target, Expr other, FromItem scope) {
     addConstants(target, List.of(other));
     Column source =
-        (other instanceof Expr.Subquery subquery
+        (other.unwidened() instanceof Expr.Subquery subquery
                     && subquery.query() instanceof Query.Select select
                     && select.items().size() == 1
                 ? scopes.resolve(select.items().getFirst(), select.from())
@@ -225,14 +228,20 @@ final class RelationPruning {
 
   private static Optional<RelationKey> findPattern(Expr.Call call) {
     List<Expr> arguments = call.arguments();
-    String last = arguments.getLast() instanceof Expr.Literal literal ? literal.text() : "";
-    if (call.name().equals("like_escape") && last.equals("\\")) {
+    String option = arguments.size() == 3 ? textOf(arguments.getLast()) : null;
+    // The dialect adds the escape character only to a pattern that may contain it.
+    boolean plain = call.name().equals("~~") && arguments.get(1) instanceof Expr.Literal;
+    if (plain || (call.name().equals("like_escape") && "\\".equals(option))) {
       return RelationKey.of(RelationKey.Kind.PATTERN, arguments.get(1));
     }
-    Matcher name = ANCHORED.matcher(last);
-    return call.name().equals("regexp_matches") && arguments.size() == 2 && name.matches()
+    Matcher name = ANCHORED.matcher(Objects.requireNonNullElse(textOf(arguments.get(1)), ""));
+    return call.name().equals("regexp_like") && "".equals(option) && name.matches()
         ? Optional.of(new RelationKey(RelationKey.Kind.NAME, name.group(1), -1))
         : Optional.empty();
+  }
+
+  private static @Nullable String textOf(Expr expression) {
+    return expression instanceof Expr.Literal literal ? literal.text() : null;
   }
 
   private Identifier identifier(Column column) {

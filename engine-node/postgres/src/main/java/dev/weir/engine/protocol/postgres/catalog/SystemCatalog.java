@@ -8,7 +8,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.command.Descriptor;
-import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.gateway.EngineGateway;
@@ -48,8 +47,6 @@ public final class SystemCatalog implements AutoCloseable {
   private final EngineGateway gateway;
   private final CatalogSource source;
   private final BufferAllocator allocator;
-  private final StatementParser parser =
-      new StatementParser(this::convertSyntax, SystemFunctions.POLICY);
   private final Cache<String, Optional<CatalogQuery>> queries = newCache();
   private final Cache<String, PgDescription> descriptions = newCache();
   private @Nullable CatalogDatabase database;
@@ -86,9 +83,7 @@ public final class SystemCatalog implements AutoCloseable {
       public void execute(PgRequest request, BatchSink sink) throws IOException {
         Optional<CatalogQuery> query = find(request);
         if (query.isPresent()) {
-          if (request.session().dialect() == SqlDialect.POSTGRESQL) {
-            UntranslatedExpressions.findWarning(request.sql()).ifPresent(request.session()::warn);
-          }
+          query.get().warnings().forEach(request.session()::warn);
           submit(query.get(), request, sink);
         } else {
           next.execute(request, sink);
@@ -108,7 +103,9 @@ public final class SystemCatalog implements AutoCloseable {
         ? Optional.empty()
         : queries.get(
             statement,
-            sql -> CatalogQuery.parse(sql, evidence, parser, database().providedColumns()));
+            sql ->
+                CatalogQuery.parse(
+                    sql, evidence, this::convertSyntax, database().providedColumns()));
   }
 
   private PgDescription describe(String sql) {

@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
-import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,13 +18,14 @@ final class SystemFunctions {
 
   private static final String PREFIX = "pg$";
 
-  /** Functions that DuckDB also has, and that therefore do not make a query a catalog query. */
-  private static final Set<String> SHARED =
-      Set.of("array_length", "array_lower", "array_upper", "format");
-
-  /** Functions that the engine also has. Only the engine rewrites PostgreSQL's dialect in full. */
-  private static final Set<String> IN_LIBRARY =
-      Set.of("array_remove", "quote_ident", "quote_literal");
+  static final Set<String> WITHOUT_PARENTHESES =
+      Set.of(
+          "current_catalog",
+          "current_role",
+          "current_schema",
+          "current_user",
+          "session_user",
+          "user");
 
   /** For each function, whether it is a table function. */
   private static final Map<String, Boolean> FUNCTIONS =
@@ -44,17 +45,20 @@ final class SystemFunctions {
     return FUNCTIONS.containsKey(name);
   }
 
+  /** DuckDB has its own {@code format}, so a query without system relations retains that one. */
   static boolean marksCatalogQuery(String name) {
-    return exists(name) && !SHARED.contains(name);
+    return exists(name) && !name.equals("format");
   }
 
+  /** In PostgreSQL's dialect, the engine's {@code quote_ident} knows the right keywords. */
   static boolean marksCatalogQuery(String name, SqlDialect dialect) {
     return marksCatalogQuery(name)
-        && !(dialect == SqlDialect.POSTGRESQL && IN_LIBRARY.contains(name));
+        && !(dialect == SqlDialect.POSTGRESQL && name.equals("quote_ident"));
   }
 
+  /** Returns whether a system function, or any other allowed function, is a table function. */
   static boolean returnsTable(String name) {
-    return FUNCTIONS.getOrDefault(name, false);
+    return FUNCTIONS.getOrDefault(name, FunctionPolicy.standard().allowsTable(name));
   }
 
   /** Returns the name of a system function in a translated query. */
@@ -62,16 +66,11 @@ final class SystemFunctions {
     return PREFIX + name;
   }
 
-  /** Returns the SQL that calls a system function. */
-  static String call(String name, String arguments) {
-    return PREFIX + name + "(" + arguments + ")";
-  }
-
   /** Returns whether a translated query calls a function that marks a catalog query. */
-  static boolean isCalledIn(String sql) {
-    return SqlLexer.stream(sql)
-        .filter(token -> token.kind() == Token.Kind.WORD && token.text().startsWith(PREFIX))
-        .anyMatch(token -> marksCatalogQuery(withoutPrefix(token.text())));
+  static boolean isCalledIn(Query query) {
+    return query.findAll(Expr.Call.class).stream()
+        .map(Expr.Call::name)
+        .anyMatch(name -> name.startsWith(PREFIX) && marksCatalogQuery(withoutPrefix(name)));
   }
 
   /** Restores the names of the system functions in a message of DuckDB. */

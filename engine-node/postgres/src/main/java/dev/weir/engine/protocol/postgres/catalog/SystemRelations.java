@@ -25,8 +25,11 @@ final class SystemRelations {
   /** Stands for {@code information_schema} in DuckDB, which reserves that name. */
   static final String ENGINE_INFORMATION_SCHEMA = "pg_information_schema";
 
-  private static final Set<String> DATABASES =
-      Set.of(PgSession.DATABASE, SqlDialect.POSTGRES_DATABASE);
+  static final Set<String> DATABASES = Set.of(PgSession.DATABASE, SqlDialect.POSTGRES_DATABASE);
+
+  /** The columns of type {@code int2vector} or {@code oidvector}, whose subscripts start at 0. */
+  static final Set<String> VECTORS =
+      Set.of("indkey", "indoption", "indclass", "indcollation", "proargtypes");
 
   /** Holds a {@code regproc}. It differs from {@code oid}, so that a result can print the name. */
   private static final String FUNCTION_TYPE = "UBIGINT";
@@ -99,15 +102,9 @@ final class SystemRelations {
     return DEFINITIONS.get(new RelationName(schema, path.getLast()));
   }
 
-  /** Returns the SQL for a name that may start with the name of a system relation. */
-  static String engineName(List<String> written) {
-    List<String> rest = withoutSchema(written);
-    int schema = written.size() - rest.size() - 1;
-    if (schema < 0 || !contains(written.get(schema), rest.getFirst())) {
-      return dotted(written);
-    }
-    return (written.get(schema).equals(PG_CATALOG) ? "" : ENGINE_INFORMATION_SCHEMA + ".")
-        + dotted(rest);
+  /** Returns the qualifier that the relations of a system schema have in DuckDB, with its dot. */
+  static String enginePrefix(String schema) {
+    return schema.equals(PG_CATALOG) ? "" : ENGINE_INFORMATION_SCHEMA + ".";
   }
 
   /** Removes a leading system schema, and the database before it. */
@@ -118,8 +115,8 @@ final class SystemRelations {
         : path;
   }
 
-  static String dotted(List<String> path) {
-    return path.stream().map(SqlText::name).collect(Collectors.joining("."));
+  static Set<String> words(String text) {
+    return Set.of(text.strip().split("\\s+"));
   }
 
   /**
@@ -137,7 +134,7 @@ final class SystemRelations {
     String name = relation.name().name();
     return "CREATE VIEW %s AS SELECT %s %s"
         .formatted(
-            engineName(List.of(relation.name().namespace(), name)),
+            enginePrefix(relation.name().namespace()) + SqlText.name(name),
             String.join(", ", columns),
             provided.isEmpty() ? "WHERE false" : "FROM catalog_rows." + SqlText.name(name));
   }

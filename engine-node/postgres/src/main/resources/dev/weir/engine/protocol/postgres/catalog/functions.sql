@@ -51,6 +51,11 @@ CREATE MACRO pg$regnamespaceout(id) AS java('print', 'regnamespace', id::UINTEGE
 CREATE MACRO pg$regroleout(id) AS java('print', 'regrole', id::UINTEGER);
 CREATE MACRO pg$regprocout(reference) AS java('function_name', reference, false);
 CREATE MACRO pg$regprocedureout(reference) AS java('function_name', reference, true);
+CREATE MACRO pg$object_oids(items, kind) AS list_transform(items, lambda _pg_item:
+  CASE WHEN kind LIKE 'regproc%' THEN pg$regproc(_pg_item) ELSE java('require', kind, _pg_item)::UINTEGER END);
+CREATE MACRO pg$object_names(items, kind) AS list_transform(items, lambda _pg_item:
+  CASE WHEN kind LIKE 'regproc%' THEN java('function_name', _pg_item, kind = 'regprocedure')
+    ELSE java('print', kind, java('require', kind, _pg_item)) END);
 CREATE MACRO pg$format_type(id, modifier) AS java('format_type', id::UINTEGER, coalesce(modifier::INTEGER, -1));
 CREATE MACRO pg$pg_get_userbyid(id) AS
   CASE id::UINTEGER WHEN 10 THEN 'weir' WHEN 16383 THEN java('user') ELSE 'unknown (OID=' || id || ')' END;
@@ -118,18 +123,10 @@ CREATE MACRO pg$pg_has_role(role, wanted) AS java('is_admin')::BOOLEAN OR role::
 
 -- Strings and arrays
 CREATE MACRO pg$quote_ident(content) AS java('quote_ident', content);
-CREATE MACRO pg$quote_literal(content) AS '''' || replace(content::VARCHAR, '''', '''''') || '''';
 CREATE MACRO pg$parse_ident(content) AS java('parse_ident', content)::JSON::VARCHAR[];
 CREATE MACRO pg$format(template) AS java('format', template), (template, a) AS java('format', template, a),
   (template, a, b) AS java('format', template, a, b), (template, a, b, c) AS java('format', template, a, b, c),
   (template, a, b, c, d) AS java('format', template, a, b, c, d);
-CREATE MACRO pg$array_length(items, dimension) AS CASE WHEN dimension = 1 THEN nullif(len(items), 0)::INTEGER END,
-  (items) AS len(items);
-CREATE MACRO pg$array_upper(items, dimension) AS pg$array_length(items, dimension);
-CREATE MACRO pg$array_lower(items, dimension) AS CASE WHEN dimension = 1 AND len(items) > 0 THEN 1 END;
-CREATE MACRO pg$array_remove(items, removed) AS
-  invoke(lambda _pg_items, _pg_removed: list_filter(_pg_items, lambda _pg_item: _pg_item IS DISTINCT FROM _pg_removed),
-    items, cast_to_type(removed, [removed, items[1]][1]));
 CREATE MACRO pg$_pg_expandarray(items) AS
   unnest(list_transform(items, lambda _pg_item, _pg_number: {'x': _pg_item, 'n': _pg_number::INTEGER}));
 CREATE MACRO pg$pg_get_keywords() AS TABLE

@@ -103,7 +103,6 @@ class SystemCatalogIT {
   @MethodSource("queries")
   void shouldReturnTheSameResultAsPostgres(String sql) throws SQLException {
     assertThat(query(weir, sql)).isEqualTo(query(postgres, sql));
-    assertThat(UntranslatedExpressions.findWarning(sql)).isEmpty();
   }
 
   static Stream<String> lookups() throws IOException {
@@ -385,7 +384,7 @@ class SystemCatalogIT {
           SELECT current_setting('memory_limit')                     | 42704 | unrecognized
           SELECT has_table_privilege('bob', 'orders', 'select')      | 0A000 | another role
           LOCK TABLE orders IN ACCESS SHARE MODE                     | 0A000 | REPEATABLE READ
-          SELECT (1 FROM pg_class                                    | 42601 | expected ')'
+          SELECT (1 FROM pg_class                                    | 42601 | syntax error
           SELECT * FROM pg_class, read_text('secret')                | 42883 | not allowed
           SELECT * FROM pg_class, duckdb_tables()                    | 42883 | not allowed
           SELECT system.main.current_setting('threads') FROM pg_am   | 42883 | not allowed
@@ -397,6 +396,12 @@ class SystemCatalogIT {
         .hasMessageContaining(message)
         .extracting("SQLState")
         .isEqualTo(state);
+  }
+
+  @Test
+  void shouldRefuseDeepNesting() {
+    assertThatThrownBy(() -> query(weir, "SELECT oid" + "::oid".repeat(500) + " FROM pg_am"))
+        .hasMessageContaining("nested too deeply");
   }
 
   @Test

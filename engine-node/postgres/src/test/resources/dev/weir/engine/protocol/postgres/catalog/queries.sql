@@ -235,3 +235,13 @@ SELECT to_regclass('orders')::text AS t, to_regtype('size')::text AS own, format
 -- array_remove with a subquery, an untyped literal and NULL
 SELECT array_remove(ARRAY[1, 2], (SELECT 1)) AS a, array_remove(ARRAY[1, 2], '2') AS b, array_remove(ARRAY['a', NULL], NULL) AS c,
   array_remove(NULL::text[], 'a') AS d
+
+-- pg_dump: types
+SELECT typname, typname[0] = '_' AS is_array FROM unnest('{23,1007}'::pg_catalog.oid[]) AS wanted(id) JOIN pg_type ON oid = id ORDER BY oid
+
+-- Syntax that DuckDB does not parse
+SELECT *, EXISTS (SELECT pg_catalog.pg_am.* FROM pg_catalog.pg_am WHERE amname OPERATOR(pg_catalog.=) ANY ('{heap}')) FROM current_schema
+
+-- Expressions have PostgreSQL's meaning
+SELECT relnatts / 3 AS third, substr(relname, -1) AS whole, CAST(relname AS varchar(2)), relname SIMILAR TO 'ord%' AS matches,
+  indkey[:0]::text AS first, "user" FROM pg_class JOIN pg_index ON indrelid = oid, (SELECT 1 AS "user") AS one WHERE relname = 'orders'
