@@ -615,7 +615,7 @@ class EverydayStatementsIT {
                 "SELECT * FROM products UNION ALL SELECT * FROM ratios",
                 "SELECT * FROM totals UNION ALL SELECT 1 / 3.0",
                 "CREATE TABLE combined AS SELECT * FROM totals UNION SELECT * FROM ratios"))
-        .allSatisfy(sql -> assertThat(postgresWarnings(sql)).contains("may round"));
+        .allSatisfy(sql -> assertThat(postgresWarnings(sql)).contains("may be rounded"));
     assertThat(postgresWarnings("SELECT n FROM totals UNION SELECT n FROM ratios")).isEmpty();
     assertThat(postgresWarnings("SELECT * FROM mixed UNION SELECT * FROM mixed_too")).isEmpty();
   }

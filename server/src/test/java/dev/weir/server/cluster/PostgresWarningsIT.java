@@ -434,7 +434,15 @@ class PostgresWarningsIT {
     run(postgres, "CREATE TABLE seventeen (v numeric(38, 17))");
 
     assertThat(warning("SELECT * FROM eighteen UNION SELECT * FROM seventeen"))
-        .contains("may round values");
+        .contains("may be rounded");
+    run(
+        weir,
+        "CREATE VIEW united AS FROM eighteen UNION ALL FROM eighteen UNION ALL FROM seventeen");
+    assertThat(warning(weir, "FROM eighteen EXCEPT FROM seventeen")).contains("may be rounded");
+    assertThat(warning(weir, "FROM united")).contains("may be rounded");
+    assertThat(warning(weir, "FROM eighteen UNION ALL BY NAME FROM seventeen"))
+        .contains("may be rounded");
+    assertThat(warning(weir, "FROM eighteen, seventeen UNION FROM eighteen, seventeen")).isEmpty();
   }
 
   @Test
@@ -547,6 +555,48 @@ class PostgresWarningsIT {
             "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
       assertThat(warning(sql)).as(sql).isEmpty();
     }
+  }
+
+  @Test
+  void shouldWarnOnlyOfTheCommonTypesOfPostgresDialect() throws SQLException {
+    run(weir, "CREATE TABLE rates (w DECIMAL(38, 20), n DECIMAL(38, 18))");
+    run(weir, "CREATE VIEW own AS SELECT coalesce(w, n) AS c, w::DECIMAL(38, 2) AS r FROM rates");
+    run(postgres, "CREATE VIEW common AS SELECT coalesce(w, n) AS c FROM rates");
+    run(postgres, "CREATE VIEW over_own AS SELECT c::numeric(38, 2), r FROM own");
+    run(weir, "CREATE VIEW over_common AS FROM common");
+    run(weir, "CREATE USER eve");
+    cluster
+        .meta()
+        .putRole(
+            Role.newBuilder()
+                .setTenant("default")
+                .setName("trader")
+                .addMembers("eve")
+                .addGrants(
+                    Grant.newBuilder()
+                        .setObject("default.rates")
+                        .addPrivileges(Privilege.SELECT)
+                        .setRowFilter("coalesce(w, n) > 0"))
+                .build());
+
+    assertThat(warning("SELECT * FROM over_own")).isEmpty();
+    assertThat(warning("SELECT n * n, w * n, w / n, w - n, avg(w) OVER () FROM rates")).isEmpty();
+    assertThat(warning(weir, "FROM over_common")).contains("may be rounded");
+    try (Connection eve = gateway.connect("postgres", "eve")) {
+      assertThat(warning(eve, "SELECT w FROM rates")).isEmpty();
+      assertThat(warning(eve, "SELECT coalesce(w, n) FROM rates")).contains("may be rounded");
+    }
+  }
+
+  @Test
+  void shouldWarnOfACommonTypeAlthoughDuckDbsDialectHasCachedTheResult() throws SQLException {
+    run(weir, "CREATE TABLE cents AS SELECT 1::DECIMAL(38, 2) AS v");
+    run(weir, "CREATE TABLE parts AS SELECT 0.125::DECIMAL(38, 18) AS v");
+    String sql = "SELECT v FROM cents WHERE v IN (SELECT v FROM parts)";
+
+    assertThat(warning(weir, sql)).isEmpty();
+    assertThat(warning(sql)).contains("may be rounded");
+    assertThat(warning(sql)).contains("may be rounded");
   }
 
   @Test

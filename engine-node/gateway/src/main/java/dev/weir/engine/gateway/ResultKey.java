@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.engine.execution.duckdb.LongDecimals;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.nio.ByteBuffer;
@@ -53,6 +54,11 @@ record ResultKey(
       long rowsMax) {
     QueryRequest request = context.request();
     String user = resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "";
+    // A cached result is not checked for rounding again, and the check depends on the dialect.
+    String checked =
+        LongDecimals.mayBeRounded(statement, resolution, context)
+            ? "|translated=" + context.translated()
+            : "";
     return new ResultKey(
         cluster.isTrino() || choosesRoles(request)
             ? statement.fingerprint()
@@ -66,7 +72,8 @@ record ResultKey(
             + context.defaultNamespace()
             + "|"
             + request.timeZone()
-            + user,
+            + user
+            + checked,
         rowsMax);
   }
 

@@ -80,7 +80,8 @@ final class SelectExecution {
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().recordReads(resolution);
     }
-    if (query.limits().isTrino() && !runsInGateway(context, statement)) {
+    boolean inTrino = query.limits().isTrino() && !runsInGateway(context, statement);
+    if (inTrino) {
       int unused = clusters.trino().client().check(context, statement, resolution);
       WarningCode.SEMANTIC_DIFFERENCE
           .ofEach(StringComparisons.inTrino(resolution))
@@ -106,6 +107,9 @@ final class SelectExecution {
     if (cached != null) {
       serveFromCache(query, cached, sink);
       return;
+    }
+    if (!inTrino) {
+      sessions.findRoundingCast(context, statement, resolution).ifPresent(query::warn);
     }
     StatementTask task =
         new StatementTask(
@@ -233,7 +237,7 @@ final class SelectExecution {
       @Nullable ResultKey key)
       throws NodeLostException {
     StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
-    // The cache stores no warnings, and only running the query finds these.
+    // The cache stores no warnings, and a cached result is not checked for these.
     if (key != null && stored != null && !query.hasWarning(WarningCode.ROUNDED_VALUE)) {
       cache.put(key, stored, query.meter().stats());
     }

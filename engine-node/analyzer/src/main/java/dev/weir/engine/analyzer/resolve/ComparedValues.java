@@ -193,7 +193,7 @@ public final class ComparedValues {
   }
 
   /** Counts steps of a trace, and returns whether it may continue. */
-  boolean spend(int count) {
+  private boolean spend(int count) {
     steps = Math.min(steps + count, STEPS_MAX);
     return steps < STEPS_MAX;
   }

@@ -15,7 +15,6 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ public record Resolution(
   }
 
   /** Returns the nodes of a type in a statement and in the views that it reads. */
-  <T extends Node> List<T> findAll(ParsedStatement statement, Class<T> type) {
+  public <T extends Node> List<T> findAll(ParsedStatement statement, Class<T> type) {
     List<T> all = new ArrayList<>(statement.root().findAll(type));
     for (ResolvedRelation relation : relations.values()) {
       if (relation instanceof ResolvedView view) {
@@ -148,21 +147,6 @@ public record Resolution(
    */
   public ResolvedRelation find(TableReference reference, String defaultNamespace, Pin pin) {
     return relations.get(key(reference, defaultNamespace, pin));
-  }
-
-  /** Returns the relation behind each table reference of a statement and its views, by identity. */
-  Map<Node, ResolvedRelation> mapReferences(ParsedStatement statement, String defaultNamespace) {
-    Map<Node, ResolvedRelation> read = new IdentityHashMap<>();
-    statement
-        .tables()
-        .forEach((node, table) -> read.put(node, find(table, defaultNamespace, defaultPin)));
-    for (ResolvedView view : views()) {
-      view.definition()
-          .statement()
-          .tables()
-          .forEach((node, table) -> read.put(node, relations.get(key(table, view))));
-    }
-    return read;
   }
 
   /** Returns the Iceberg tables, ordered by name and then by the requested snapshot. */

@@ -21,11 +21,7 @@ public final class RoundedParameters {
     boolean rounded =
         !parameters.isEmpty()
             && statement.root().findAll(Expr.Cast.class).stream()
-                .filter(
-                    cast ->
-                        DecimalDigits.of(cast.type())
-                            .withArray(false)
-                            .equals(DecimalDigits.UNBOUNDED))
+                .filter(cast -> sizesOf(cast.type()).equals(List.of(38, NumericPlaces.ALL)))
                 .anyMatch(cast -> changes(cast, values.findValue(cast.operand())));
     return rounded ? List.of(Rounding.CONVERSION.warning()) : List.of();
   }
@@ -35,9 +31,28 @@ public final class RoundedParameters {
     if (!(cast.parent() instanceof Expr.Cast outer && outer.type().name().equals("DECIMAL"))) {
       return NumericPlaces.changes(value);
     }
-    int places = DecimalDigits.of(outer.type()).scale();
+    List<Integer> sizes = sizesOf(outer.type());
+    int places = sizes.size() > 1 ? sizes.getLast() : 0;
     return places != NumericPlaces.ALL
         && NumericPlaces.listChanged(value)
             .anyMatch(number -> NumericPlaces.changes(number, Math.min(places, NumericPlaces.ALL)));
+  }
+
+  /** Returns the precision and scale of a decimal or of an array's decimals; otherwise empty. */
+  private static List<Integer> sizesOf(Expr.TypeName type) {
+    List<Expr> sizes = type.parameters();
+    if (type.name().equals("LIST")
+        && !sizes.isEmpty()
+        && sizes.getFirst() instanceof Expr.TypeName element) {
+      return sizesOf(element);
+    }
+    return sizes.stream()
+        .filter(_ -> type.name().equals("DECIMAL"))
+        .map(
+            size ->
+                size instanceof Expr.Literal number && number.text().matches("\\d\\d?")
+                    ? Integer.parseInt(number.text())
+                    : 0)
+        .toList();
   }
 }

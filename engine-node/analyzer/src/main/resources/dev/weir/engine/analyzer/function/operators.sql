@@ -121,10 +121,10 @@ CREATE MACRO pg_op_rounding_watch() AS coalesce(getvariable('weir_rounding'), 0)
 -- Whether a factor is probably a rounded quotient, as in MathFunctions.looksRounded.
 CREATE MACRO pg_op_looks_rounded(x) AS pg_op_type(x) = 'DECIMAL(38,18)' AND x <> round(x, 12)::DECIMAL(38, 18);
 
--- Rounds the product of the fractions of a and b. weir_report_rounding returns 0.
+-- Rounds the product of the fractions of a and b. weir_report_rounding returns 0. RoundingCasts ignores a TRY_CAST.
 CREATE MACRO pg_op_rounded_fraction(product, a, b) AS
   invoke(lambda _pg_exact:
-    CAST(_pg_exact AS DECIMAL(38, 18)) + CASE WHEN _pg_exact % 0.000000000000000001 <> 0 AND NOT pg_op_looks_rounded(a) AND NOT pg_op_looks_rounded(b)
+    TRY_CAST(_pg_exact AS DECIMAL(38, 18)) + CASE WHEN _pg_exact % 0.000000000000000001 <> 0 AND NOT pg_op_looks_rounded(a) AND NOT pg_op_looks_rounded(b)
       THEN weir_report_rounding(pg_op_rounding_watch(), sign(_pg_exact)) ELSE 0 END,
     product);
 

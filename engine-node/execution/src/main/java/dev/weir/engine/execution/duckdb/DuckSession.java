@@ -37,8 +37,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
@@ -62,7 +62,7 @@ public final class DuckSession implements SqlSession {
 
   private @Nullable PreparedStatement prepared;
   private @Nullable Statement direct;
-  private @Nullable QueryContext examined;
+  private Supplier<List<Warning>> warnings = List::of;
   private @Nullable RoundingWatch rounding;
   private boolean running;
   private ResourceBudget.@Nullable Claim claim;
@@ -123,7 +123,7 @@ public final class DuckSession implements SqlSession {
 
   @Override
   public List<Warning> warnings() {
-    return StatementWarnings.ofPlan(parsed, plan, Objects.requireNonNull(examined));
+    return warnings.get();
   }
 
   @Override
@@ -239,8 +239,8 @@ public final class DuckSession implements SqlSession {
   }
 
   /** Sets the request that {@link #warnings} examines. */
-  void examine(QueryContext context) {
-    examined = context;
+  void examine(QueryContext context, SessionFactory sessions) {
+    warnings = () -> StatementWarnings.ofPlan(sessions, parsed, plan, context);
   }
 
   /** Sets the result of {@code current_user}. Must be called before the statement is prepared. */

@@ -1,6 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.ResolveResponse;
@@ -39,6 +40,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -378,6 +380,12 @@ public final class DuckSessions implements SessionOpener {
         ? open(context, statement, resolution)
         : factory.openEmpty(
             context, statement, resolution, filters(context, statement, resolution));
+  }
+
+  /** Implements {@link RoundingCasts#find}. */
+  public Optional<Warning> findRoundingCast(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    return RoundingCasts.find(factory, context, statement, resolution);
   }
 
   /**

@@ -1,11 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.query.TypeGuess;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,16 +20,9 @@ import org.duckdb.DuckDBConnection;
  * a harmless type.
  */
 final class GuessedTypes {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> LONG_INTEGERS =
       Set.of("BIGINT", "UBIGINT", "HUGEINT", "UHUGEINT", "BIGNUM");
   private static final int DOUBLE_DIGITS = 15;
-  private static final String CAST = "OPERATOR_CAST";
-
-  /** A plan takes about a hundred times as many characters as its query. */
-  private static final int QUERY_CHARACTERS_MAX = 50_000;
-
-  private static final int PLAN_CHARACTERS_MAX = 5_000_000;
 
   /** With more guesses of one type, a lossy cast is attributed to all of them. */
   private static final int SEPARATE_PLANS_MAX = 10;
@@ -156,21 +145,21 @@ final class GuessedTypes {
    * serialize it.
    */
   private Optional<List<String>> findLossyInputs(Hazard hazard, List<Integer> replaced) {
-    if (sql.length() > QUERY_CHARACTERS_MAX) {
+    if (sql.length() > BoundPlan.QUERY_CHARACTERS_MAX) {
       return Optional.empty();
     }
     try {
       // DuckDB has no plan for a query while the type of any parameter is open.
       JsonNode plan =
-          readPlan(connection, ParameterTypes.withCasts(sql, inferTypes(hazard, replaced)));
-      // The plan of a query with a BIGNUM constant is an empty string.
-      if (plan.isMissingNode() || plan.path("error").asBoolean()) {
+          BoundPlan.read(connection, ParameterTypes.withCasts(sql, inferTypes(hazard, replaced)))
+              .orElse(null);
+      if (plan == null) {
         return Optional.empty();
       }
       List<String> inputs = new ArrayList<>();
       collectLossyInputs(plan, hazard, false, inputs);
       return Optional.of(inputs);
-    } catch (SQLException | JsonProcessingException unavailable) {
+    } catch (SQLException unavailable) {
       return Optional.empty();
     }
   }
@@ -182,12 +171,10 @@ final class GuessedTypes {
   private static void collectLossyInputs(
       JsonNode node, Hazard hazard, boolean belowLossyCast, List<String> inputs) {
     boolean lossy = belowLossyCast;
-    if (node.path("type").asText().equals(CAST)
-        && hazard
-            .isLossy()
-            .test(elementOf(node.path("arguments").path(0)), elementOf(node.path("return_type")))) {
+    if (BoundPlan.isCast(node)
+        && hazard.isLossy().test(BoundPlan.sourceOf(node), BoundPlan.targetOf(node))) {
       lossy = true;
-      inputs.add(CAST);
+      inputs.add(BoundPlan.CAST);
     }
     if (lossy && node.has("expression_class") && !node.has("children")) {
       inputs.add(node.path("type").asText() + node.path("alias") + node.path("index"));
@@ -195,25 +182,6 @@ final class GuessedTypes {
     for (JsonNode child : node) {
       collectLossyInputs(child, hazard, lossy, inputs);
     }
-  }
-
-  private static JsonNode readPlan(DuckDBConnection connection, String sql)
-      throws SQLException, JsonProcessingException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT left(json_serialize_plan(?::VARCHAR, skip_null := true, skip_empty := true), ?)")) {
-      statement.setString(1, sql);
-      statement.setInt(2, PLAN_CHARACTERS_MAX);
-      try (ResultSet rows = statement.executeQuery()) {
-        boolean unused = rows.next();
-        return JSON.readTree(rows.getString(1));
-      }
-    }
-  }
-
-  private static JsonNode elementOf(JsonNode type) {
-    JsonNode element = type.path("type_info").path("child_type");
-    return element.isMissingNode() ? type : elementOf(element);
   }
 
   private static String nameOf(JsonNode type) {

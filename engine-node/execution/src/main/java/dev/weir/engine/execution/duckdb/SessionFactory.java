@@ -78,6 +78,16 @@ final class SessionFactory {
   /** Opens a session whose tables have columns but no rows. */
   DuckSession openEmpty(
       QueryContext context, ParsedStatement statement, Resolution resolution, FilterPlan filters) {
+    return open(context, statement, planEmpty(resolution), filters, List.of(), List.of());
+  }
+
+  /** Like {@link #openEmpty}, with the views marked for {@link RoundingCasts}. */
+  DuckSession openMarked(QueryContext context, ParsedStatement statement, Resolution resolution) {
+    return open(
+        context, statement, planEmpty(resolution), FilterPlan.none(), List.of(), List.of(), true);
+  }
+
+  private static StatementPlan planEmpty(Resolution resolution) {
     Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();
     resolution
         .relations()
@@ -87,13 +97,7 @@ final class SessionFactory {
                 tables.put(key, PlannedTable.empty(Expressions.alwaysFalse()));
               }
             });
-    return open(
-        context,
-        statement,
-        new StatementPlan(resolution, tables, Map.of()),
-        filters,
-        List.of(),
-        List.of());
+    return new StatementPlan(resolution, tables, Map.of());
   }
 
   /**
@@ -109,6 +113,17 @@ final class SessionFactory {
       FilterPlan filters,
       List<FileRead> reads,
       List<HotTables.Lease> hot) {
+    return open(context, statement, plan, filters, reads, hot, false);
+  }
+
+  private DuckSession open(
+      QueryContext context,
+      ParsedStatement statement,
+      StatementPlan plan,
+      FilterPlan filters,
+      List<FileRead> reads,
+      List<HotTables.Lease> hot,
+      boolean marked) {
     String namespace = context.defaultNamespace();
     Resolution resolution = plan.resolution();
     DataFileLocator.Lease files = null;
@@ -132,7 +147,7 @@ final class SessionFactory {
       boolean plain =
           resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");
       EditedText text = sql.pinned(statement);
-      String template = plain ? null : sql.write(statement);
+      String template = plain ? null : sql.write(statement, marked);
       if (!context.request().filters().isEmpty()) {
         // The parser defines the macros of a statement, but does not see its filters.
         engine.define(Set.of(FilterLiterals.MACRO));
@@ -190,14 +205,13 @@ final class SessionFactory {
     }
   }
 
-  private static DuckSession configure(
-      DuckSession session, QueryContext context, boolean repeatable) {
+  private DuckSession configure(DuckSession session, QueryContext context, boolean repeatable) {
     try {
       session.useTimeZone(context.request().timeZone());
       session.useUser(context.caller().principal());
       session.useSequences();
       RoundedNumerics.findListener(context).ifPresent(session::watchRounding);
-      session.examine(context);
+      session.examine(context, this);
       Caller caller = context.caller();
       // Most drivers wrap every query in a transaction, and few queries read the time.
       if (caller.scope().transactionStart() != null && (caller.inTransaction() || !repeatable)) {

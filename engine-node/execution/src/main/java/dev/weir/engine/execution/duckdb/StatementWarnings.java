@@ -10,9 +10,7 @@ import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.ComparedValues;
 import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.RoundedBranches;
 import dev.weir.engine.analyzer.resolve.RoundedParameters;
-import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.planner.Int96Columns;
 import dev.weir.engine.planner.StatementPlan;
@@ -36,15 +34,8 @@ public final class StatementWarnings {
         Stream.of(
                 RealComparisons.warnings(statement, resolution, parameters),
                 StringComparisons.inDuckDb(statement, resolution, parameters),
-                RoundedBranches.warnings(
-                    statement,
-                    context.translated(),
-                    context.defaultNamespace(),
-                    resolution,
-                    parameters),
                 RoundedParameters.warnings(
-                    statement, context.translated() ? parameters : List.of()),
-                RoundedUnions.warnings(statement, resolution))
+                    statement, context.translated() ? parameters : List.of()))
             .flatMap(List::stream)
             .distinct()
             .toList();
@@ -67,10 +58,14 @@ public final class StatementWarnings {
   }
 
   /** Returns all warnings of the query inside a command. */
-  public static List<Warning> ofPlan(
-      ParsedStatement statement, StatementPlan plan, QueryContext context) {
+  static List<Warning> ofPlan(
+      SessionFactory sessions,
+      ParsedStatement statement,
+      StatementPlan plan,
+      QueryContext context) {
     return Stream.of(
             ofValues(statement, plan.resolution(), context).stream(),
+            RoundingCasts.find(sessions, context, statement, plan.resolution()).stream(),
             context.checkDifferences(SequenceCalls.warnings(statement)).stream(),
             plan.hot().values().stream()
                 .flatMap(scan -> scan.warnings().stream())

@@ -20,6 +20,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.resolve.ViewColumns;
 import dev.weir.engine.analyzer.resolve.ViewDefinition;
+import dev.weir.engine.execution.duckdb.RoundingCasts.Part;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
@@ -70,6 +71,7 @@ final class ViewSetSql implements FilterEdits.Views {
   private final Map<List<String>, String> variants = new HashMap<>();
 
   private final StringBuilder variantSql = new StringBuilder();
+  private boolean marked;
 
   ViewSetSql(
       StatementPlan plan,
@@ -101,8 +103,11 @@ final class ViewSetSql implements FilterEdits.Views {
   /**
    * Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. Call {@link
    * #pinned} first, which may need further views.
+   *
+   * @param markDialects whether to apply {@link Part#mark} to the views
    */
-  String write(ParsedStatement statement) {
+  String write(ParsedStatement statement, boolean markDialects) {
+    marked = markDialects;
     MacroArguments arguments = new MacroArguments(resolution, statement, defaultNamespace);
     String schemaRows = resolution.schemaRows();
     if (schemaRows != null) {
@@ -158,14 +163,18 @@ final class ViewSetSql implements FilterEdits.Views {
                 .tables()
                 .values()
                 .forEach(reference -> writeView(resolution.key(reference, view), arguments));
-            yield viewBody(view, textOf(view));
+            yield viewBody(view, mark(textOf(view), Part.of(definition.translated())));
           }
           case ResolvedSchemaView view ->
               throw new IllegalStateException(
                   view.name() + " is a system view and cannot be created individually");
         };
     sql.append("CREATE VIEW ").append(DATABASE).append('.').append(nameOf(key, relation.name()));
-    sql.append(" AS ").append(filtered(key, body)).append(";\n");
+    sql.append(" AS ").append(mark(filtered(key, body), Part.POLICY)).append(";\n");
+  }
+
+  private String mark(String query, Part part) {
+    return marked ? part.mark(query) : query;
   }
 
   private void writeMacro(RelationKey key, ResolvedView macro, MacroArguments arguments) {
