@@ -112,7 +112,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
           throw e;
         }
         lost += node.node() == null ? 0 : 1;
-        if (lost > SelectExecution.LOST_NODES_MAX) {
+        if (lost > NodeLostException.LOST_NODES_MAX) {
           throw e;
         }
       }
@@ -148,7 +148,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
         throw LimitErrors.withMemory(e, limits, clusters.definitions().trinoNames());
       } catch (NodeLostException e) {
         lost += e.node() == null ? 0 : 1;
-        if (lost > SelectExecution.LOST_NODES_MAX) {
+        if (lost > NodeLostException.LOST_NODES_MAX) {
           throw tooManyLost(task, lost, e);
         }
       }

@@ -295,7 +295,8 @@ final class QueryExecution implements AutoCloseable {
       case StatementCache.QueryStatement(ParsedStatement query) -> {
         commandExecution.beforeDescribe(context, Descriptor.QUERY);
         yield limits.isTrino() && !selects.runsInGateway(context, query)
-            ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
+            ? new TrinoDescriber(sessions, clusters.trino(), clusters::find)
+                .describe(context, limits, query)
             : selects.describe(context, query);
       }
     };
@@ -348,7 +349,7 @@ final class QueryExecution implements AutoCloseable {
     return TrinoWrites.query(command, context, clusters.definitions())
         .map(
             sql ->
-                new TrinoDescriber(sessions, clusters)
+                new TrinoDescriber(sessions, clusters.trino(), clusters::find)
                     .describe(context, limits, clusters.trino().client().parse(sql)))
         .map(query -> CommandExecution.describe(command.descriptor(), query.parameterTypes()))
         .orElseGet(() -> commandExecution.describe(context, command));

@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  * it, and stores or streams the result. Thread-safe; each query executes on a single thread.
  */
 final class SelectExecution {
-  /** Maximum number of retries after a statement's compute node is lost. */
-  static final int LOST_NODES_MAX = 2;
-
   private final EngineConfig config;
   private final DuckSessions sessions;
   private final Clusters clusters;
@@ -127,7 +124,7 @@ final class SelectExecution {
         } catch (NodeLostException e) {
           query.canceller().check();
           lost += e.node() == null ? 0 : 1;
-          requireRetryable(e, lost, sink != null);
+          e.requireRetryable(lost, sink != null);
         }
       }
     } finally {
@@ -242,28 +239,6 @@ final class SelectExecution {
       cache.put(key, stored, query.meter().stats());
     }
     return stored;
-  }
-
-  /**
-   * Throws if a query whose compute node was lost must not be retried. A streamed query is retried
-   * only before its first row is sent. No query is retried more than twice, because the query
-   * itself may be crashing the nodes.
-   */
-  static void requireRetryable(NodeLostException e, int lost, boolean streamed) {
-    if (streamed && e.started()) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          e.getMessage() + " while the result was being streamed",
-          "Run the query again.",
-          e);
-    }
-    if (lost > LOST_NODES_MAX) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          lost + " compute nodes were lost while running the query, most recently " + e.node(),
-          "Check the cluster's status and the logs of its nodes.",
-          e);
-    }
   }
 
   /**

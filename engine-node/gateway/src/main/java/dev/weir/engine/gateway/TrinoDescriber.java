@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Describes a query for a Trino cluster, which requires its coordinator. Thread-safe. */
 final class TrinoDescriber {
@@ -36,10 +37,12 @@ final class TrinoDescriber {
           Origin.Kind.EXPORT);
 
   private final SessionOpener sessions;
-  private final Clusters clusters;
+  private final TrinoRunner trino;
+  private final Function<String, Cluster> clusters;
 
-  TrinoDescriber(SessionOpener sessions, Clusters clusters) {
+  TrinoDescriber(SessionOpener sessions, TrinoRunner trino, Function<String, Cluster> clusters) {
     this.sessions = sessions;
+    this.trino = trino;
     this.clusters = clusters;
   }
 
@@ -52,8 +55,7 @@ final class TrinoDescriber {
     Resolution resolution = sessions.resolve(context, statement);
     StatementDescription described = describe(context, limits, statement, resolution);
     return context.origin().kind() == Origin.Kind.DASHBOARD
-        ? described.withTableRoles(
-            clusters.trino().client().tableRoles(context, statement, resolution))
+        ? described.withTableRoles(trino.client().tableRoles(context, statement, resolution))
         : described;
   }
 
@@ -62,14 +64,13 @@ final class TrinoDescriber {
       ClusterLimits limits,
       ParsedStatement statement,
       Resolution resolution) {
-    TrinoRunner trino = clusters.trino();
     ClusterDefinition definition = Objects.requireNonNull(limits.definition());
     int parameters = trino.client().check(context, statement, resolution);
     boolean check = !SQL_CLIENTS.contains(context.origin().kind());
     int lost = 0;
     Duration delay = Duration.ZERO;
     while (true) {
-      Cluster cluster = clusters.find(limits.name());
+      Cluster cluster = clusters.apply(limits.name());
       try {
         Thread.sleep(delay);
         if (cluster.nodes().getAsInt() == 0) {
@@ -87,7 +88,7 @@ final class TrinoDescriber {
         }
         NodeLostException node = trino.lost(definition, e, false);
         lost += node.node() == null ? 0 : 1;
-        SelectExecution.requireRetryable(node, lost, false);
+        node.requireRetryable(lost, false);
         delay = e.retryDelay();
       } catch (InterruptedException e) {
         throw WeirException.interrupted("the statement was interrupted", e);
