@@ -17,6 +17,7 @@
   <modules>
     <module>libs/sql</module>
     <module>libs/contracts</module>
+    <module>libs/access</module>
     <module>libs/types</module>
     <module>libs/formats</module>
     <module>crds</module>
@@ -153,6 +154,7 @@
 
       <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
@@ -165,11 +167,13 @@
       <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-dialect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-trino</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-acceleration</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><version>${project.version}</version></dependency>

@@ -52,6 +52,10 @@
     </subpackage>
   </subpackage>
 
+  <subpackage name="access">
+    <allow pkg="dev.weir.access"/>
+  </subpackage>
+
   <subpackage name="types">
     <allow pkg="org.apache.(arrow|iceberg)" regex="true"/>
   </subpackage>
@@ -116,7 +120,7 @@
   </subpackage>
 
   <subpackage name="report">
-    <allow pkg="dev.weir.(report|crds|database)" regex="true"/>
+    <allow pkg="dev.weir.(report|access|crds|database)" regex="true"/>
     <subpackage name="image">
       <allow pkg="(javax.imageio|com.dokar.quickjs|kotlin|kotlinx|com.github.weisj.jsvg|org.apache.pdfbox|de.rototor.pdfbox)" regex="true"/>
     </subpackage>
@@ -126,7 +130,7 @@
   </subpackage>
 
   <subpackage name="content">
-    <allow pkg="dev.weir.(content|crds|database|report)" regex="true"/>
+    <allow pkg="dev.weir.(content|access|crds|database|report)" regex="true"/>
     <allow pkg="org.eclipse.microprofile.openapi"/>
   </subpackage>
 
@@ -180,7 +184,7 @@
     <!-- For the classes that assemble the node. -->
     <allow pkg="(dev.weir.engine|org.apache.arrow|org.duckdb)" regex="true" local-only="true"/>
     <subpackage name="protocol">
-      <allow pkg="dev.weir.engine.(protocol|gateway|task|stream|analyzer|execution|load|write|result)" regex="true"/>
+      <allow pkg="dev.weir.engine.(protocol|gateway|task|stream|analyzer|dialect|execution|load|write|result)" regex="true"/>
       <subpackage name="(flight|postgres|driver)" regex="true">
         <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
         <!-- Queries on PostgreSQL's system catalog run in a database of their own. -->
@@ -190,7 +194,7 @@
       </subpackage>
     </subpackage>
     <subpackage name="gateway">
-      <allow pkg="dev.weir.engine.(gateway|task|analyzer|planner|execution|cache|command|session|result|trino)" regex="true"/>
+      <allow pkg="dev.weir.engine.(gateway|task|analyzer|dialect|planner|execution|cache|acceleration|command|session|result|trino)" regex="true"/>
       <allow pkg="(org.apache.arrow|io.netty|com.google.common.base)" regex="true"/>
       <subpackage name="remote">
         <allow pkg="dev.weir.engine.(load|write)" regex="true"/>
@@ -222,12 +226,15 @@
         <allow pkg="org.apache.commons.text"/>
       </subpackage>
     </subpackage>
+    <subpackage name="dialect">
+      <allow pkg="dev.weir.engine.(analyzer|dialect)" regex="true"/>
+    </subpackage>
     <subpackage name="planner">
       <allow pkg="dev.weir.engine.(analyzer|planner)" regex="true"/>
     </subpackage>
     <subpackage name="execution">
-      <allow pkg="dev.weir.engine.(analyzer|planner|execution|federation|session|result)" regex="true"/>
-      <subpackage name="duckdb">
+      <allow pkg="dev.weir.engine.(analyzer|dialect|planner|execution|federation|session|result)" regex="true"/>
+      <subpackage name="(duckdb|hot|parameter|scan|statement)" regex="true">
         <allow pkg="org.(apache.arrow|apache.parquet|duckdb)" regex="true"/>
       </subpackage>
       <subpackage name="memory">
@@ -244,6 +251,9 @@
         <allow pkg="org.apache.parquet"/>
       </subpackage>
     </subpackage>
+    <subpackage name="acceleration">
+      <allow pkg="dev.weir.engine.(analyzer|planner|execution|acceleration)" regex="true"/>
+    </subpackage>
     <subpackage name="command">
       <allow pkg="dev.weir.engine.(analyzer|command|federation|load|transaction|write|session)" regex="true"/>
     </subpackage>
@@ -251,7 +261,7 @@
       <allow pkg="dev.weir.engine.(analyzer|transaction|write|session)" regex="true"/>
     </subpackage>
     <subpackage name="write">
-      <allow pkg="dev.weir.engine.(analyzer|execution|write|session)" regex="true"/>
+      <allow pkg="dev.weir.engine.(analyzer|dialect|execution|write|session)" regex="true"/>
       <allow pkg="(org.duckdb|com.google.common.util.concurrent)" regex="true"/>
       <subpackage name="(segment|apply)" regex="true">
         <allow pkg="org.apache.arrow"/>
@@ -282,7 +292,7 @@
   </subpackage>
 
   <subpackage name="web">
-    <allow pkg="dev.weir.(web|content|crds|database|queue|report)" regex="true"/>
+    <allow pkg="dev.weir.(web|access|content|crds|database|queue|report)" regex="true"/>
     <subpackage name="api">
       <!-- OpenAPI annotations; they need no server. -->
       <allow pkg="org.eclipse.microprofile.openapi"/>
@@ -314,7 +324,7 @@
   </subpackage>
 
   <subpackage name="worker">
-    <allow pkg="dev.weir.(worker|crds|database|queue|report|storage)" regex="true"/>
+    <allow pkg="dev.weir.(worker|access|crds|database|queue|report|storage)" regex="true"/>
     <!-- For the class that assembles the node. -->
     <allow pkg="org.apache.iceberg" local-only="true"/>
     <subpackage name="report">
@@ -327,7 +337,7 @@
   </subpackage>
 
   <subpackage name="server">
-    <allow pkg="dev.weir.(server|apply|client|config|content|datadir|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
+    <allow pkg="dev.weir.(server|access|apply|client|config|content|datadir|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
     <subpackage name="tracing">
       <allow pkg="(io.(opentelemetry|smallrye|vertx)|jakarta|org.apache.iceberg.rest)" regex="true"/>
     </subpackage>

@@ -9,9 +9,11 @@
   <!-- Each module depends only on modules above it in this list. -->
   <modules>
     <module>analyzer</module>
+    <module>dialect</module>
     <module>federation</module>
     <module>trino</module>
     <module>execution</module>
+    <module>acceleration</module>
     <module>write</module>
     <module>command</module>
     <module>stream</module>

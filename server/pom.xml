@@ -8,6 +8,7 @@
   <description>The entry points of standalone mode and of each pod role. Wiring only.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>

@@ -13,6 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>Runs background jobs, and the scheduler that queues them.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>queue</artifactId></dependency>

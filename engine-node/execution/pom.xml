@@ -5,9 +5,10 @@
   <artifactId>engine-execution</artifactId>
   <packaging>jar</packaging>
   <name>Weir: engine execution</name>
-  <description>Scan planning, DuckDB sessions and caches.</description>
+  <description>Scan planning, DuckDB sessions and the file cache.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-dialect</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-c-data</artifactId></dependency>

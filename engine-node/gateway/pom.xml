@@ -8,9 +8,11 @@
   <description>The gateway, the compute server, their assembly and the internal protocols.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-dialect</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-trino</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-acceleration</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>The PostgreSQL protocol endpoint.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-dialect</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>Data files, commits, loads and table maintenance.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-dialect</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>formats</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -8,6 +8,7 @@
   <description>Dashboards, notebooks and chart queries, shared by web and worker.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>report</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>Images and documents from charts, without a browser, and files from query results.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>database</artifactId></dependency>

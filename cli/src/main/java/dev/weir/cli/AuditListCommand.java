@@ -2,6 +2,8 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.TextTable;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.json.JsonMappers;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.weir.cli;
 
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FileOption.Tool;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FileOption.Tool;
 import java.util.EnumMap;
 import java.util.Map;
 import picocli.CommandLine.IModelTransformer;

@@ -2,6 +2,8 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.TextTable;
 import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
 import java.util.concurrent.Callable;

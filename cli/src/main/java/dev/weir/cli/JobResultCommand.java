@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;

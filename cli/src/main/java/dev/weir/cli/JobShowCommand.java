@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.cli.option.ServerOptions;
 import dev.weir.client.RestClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,13 +1,16 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.ProgressFormatter;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.LocalFiles;
 import dev.weir.contracts.files.SkippedFiles;
-import dev.weir.contracts.query.FileOption.Tool;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.upload.FileOption.Tool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package dev.weir.cli;
 
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.option.StoredLogin;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;

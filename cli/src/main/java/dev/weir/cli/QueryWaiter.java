@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.cli.output.ProgressFormatter;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.RestClient;
 
 /**

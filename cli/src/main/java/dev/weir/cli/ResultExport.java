@@ -2,12 +2,14 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.cli.output.ProgressFormatter;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.job.ExportFormat;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.ExportFormat;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.cli.output.TextTable;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedWriter;

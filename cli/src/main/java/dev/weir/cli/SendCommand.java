@@ -2,6 +2,9 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.failsafe.RetryPolicy;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.ProgressFormatter;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;

@@ -2,6 +2,7 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.cli.output.Terminal;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.cli.output.Terminal;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.SqlScript;
 import java.io.BufferedReader;

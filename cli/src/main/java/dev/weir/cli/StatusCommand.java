@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.CommandSuggestions;
 import dev.weir.datadir.ProcessRecord;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -2,6 +2,8 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.cli.option.ServerOptions;
+import dev.weir.cli.output.Terminal;
 import dev.weir.contracts.json.JsonMappers;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,16 @@
 package dev.weir.cli;
 
+import dev.weir.cli.output.CommandSuggestions;
+import dev.weir.cli.output.Terminal;
+import dev.weir.cli.resource.ApplyCommand;
+import dev.weir.cli.resource.DeleteCommand;
+import dev.weir.cli.resource.DiffCommand;
+import dev.weir.cli.resource.GetCommand;
+import dev.weir.cli.standalone.BackupCommand;
+import dev.weir.cli.standalone.DoctorCommand;
+import dev.weir.cli.standalone.DownCommand;
+import dev.weir.cli.standalone.RestoreCommand;
+import dev.weir.cli.standalone.UpCommand;
 import dev.weir.contracts.error.WeirException;
 import java.util.Arrays;
 import picocli.AutoComplete;
@@ -76,7 +87,7 @@ public final class WeirCli {
   }
 
   /** Creates a fresh command line with all subcommands. */
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     CommandLine line = new CommandLine(new WeirCli());
     line.setExecutionExceptionHandler((failure, command, result) -> report(failure, command));
     line.setParameterExceptionHandler(WeirCli::explainUsage);

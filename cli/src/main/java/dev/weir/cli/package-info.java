@@ -1,4 +1,4 @@
-/** The {@code weir} command-line interface. */
+/** The {@code weir} command, and its subcommands for SQL, loads, jobs and sign-in. */
 @NullMarked
 package dev.weir.cli;
 

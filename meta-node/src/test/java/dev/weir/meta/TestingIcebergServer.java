@@ -2,10 +2,10 @@ package dev.weir.meta;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;

@@ -1,12 +1,12 @@
 package dev.weir.web;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;

@@ -1,10 +1,10 @@
 package dev.weir.web;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;

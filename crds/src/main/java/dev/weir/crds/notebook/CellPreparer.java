@@ -1,6 +1,6 @@
 package dev.weir.crds.notebook;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import java.util.function.Predicate;
 

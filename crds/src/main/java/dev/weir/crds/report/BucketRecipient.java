@@ -2,11 +2,11 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.TeamDefinition;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;

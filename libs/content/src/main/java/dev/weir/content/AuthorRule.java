@@ -2,9 +2,9 @@ package dev.weir.content;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ExecutableSpec.Difference;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.database.content.Authorship;
 import dev.weir.database.content.ContentSummary;

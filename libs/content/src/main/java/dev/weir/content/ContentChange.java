@@ -1,6 +1,6 @@
 package dev.weir.content;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.jdbc.AdditionalWrite;
 import java.util.List;
 import java.util.OptionalLong;

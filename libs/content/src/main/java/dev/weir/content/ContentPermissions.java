@@ -1,9 +1,9 @@
 package dev.weir.content;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.database.content.ContentSummary;

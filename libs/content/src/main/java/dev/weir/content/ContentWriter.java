@@ -2,11 +2,11 @@ package dev.weir.content;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.task.Retries;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;

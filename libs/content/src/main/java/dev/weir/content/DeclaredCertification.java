@@ -1,10 +1,10 @@
 package dev.weir.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;

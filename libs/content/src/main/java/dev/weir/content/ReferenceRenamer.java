@@ -1,7 +1,7 @@
 package dev.weir.content;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;

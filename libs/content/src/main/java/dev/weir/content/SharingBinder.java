@@ -1,8 +1,8 @@
 package dev.weir.content;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.database.content.Sharing;

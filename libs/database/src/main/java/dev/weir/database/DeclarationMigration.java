@@ -1,7 +1,7 @@
 package dev.weir.database;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.database.jdbc.RowJson;

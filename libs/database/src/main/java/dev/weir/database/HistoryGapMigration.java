@@ -1,6 +1,6 @@
 package dev.weir.database;
 
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.database.jdbc.RowJson;

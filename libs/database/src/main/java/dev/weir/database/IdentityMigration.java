@@ -2,7 +2,7 @@ package dev.weir.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;

@@ -1,6 +1,6 @@
 package dev.weir.formats;
 
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import dev.weir.formats.value.NumberParser;
 import dev.weir.formats.value.ParsedDateTime;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.weir.formats;
 
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import dev.weir.formats.source.FileNotes;
 import dev.weir.formats.source.RowCursor;
 import dev.weir.formats.source.TextOptions;

@@ -1,7 +1,7 @@
 package dev.weir.formats;
 
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import dev.weir.formats.source.FileNotes;
 import dev.weir.formats.source.RowCursor;
 import dev.weir.formats.source.SampleRow;

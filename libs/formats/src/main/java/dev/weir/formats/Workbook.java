@@ -2,8 +2,8 @@ package dev.weir.formats;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import dev.weir.formats.source.FileNotes;
 import dev.weir.formats.source.ReadFailures;
 import dev.weir.formats.source.RowCursor;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import dev.weir.formats.source.CsvParser;
 import dev.weir.formats.source.CsvSyntax;
 import dev.weir.formats.source.FilePrefix;

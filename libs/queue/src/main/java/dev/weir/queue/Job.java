@@ -1,7 +1,7 @@
 package dev.weir.queue;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorBody;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 

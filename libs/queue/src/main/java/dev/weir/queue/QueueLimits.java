@@ -1,8 +1,8 @@
 package dev.weir.queue;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Ids;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**

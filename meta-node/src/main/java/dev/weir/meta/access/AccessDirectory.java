@@ -1,14 +1,14 @@
 package dev.weir.meta.access;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
+import dev.weir.contracts.caller.Teams;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.RoleExpiry;
 import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
-import dev.weir.contracts.query.Teams;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;

@@ -1,8 +1,8 @@
 package dev.weir.meta.access;
 
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.state.v1.ColumnBaseline;
 import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.meta.state.v1.GrantRecord;

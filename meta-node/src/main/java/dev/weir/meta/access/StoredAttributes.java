@@ -1,8 +1,8 @@
 package dev.weir.meta.access;
 
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.OidcSettings;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.state.v1.ProviderAccount;
 import dev.weir.meta.state.v1.StringList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.weir.meta.access;
 
+import dev.weir.contracts.caller.Ids;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Ids;
-import dev.weir.contracts.query.Teams;
 import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;

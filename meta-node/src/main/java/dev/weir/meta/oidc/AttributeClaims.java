@@ -1,9 +1,9 @@
 package dev.weir.meta.oidc;
 
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.OidcSettings;
-import dev.weir.contracts.query.UserAttributes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

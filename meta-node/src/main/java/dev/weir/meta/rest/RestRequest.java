@@ -1,6 +1,6 @@
 package dev.weir.meta.rest;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package dev.weir.meta.rest;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;

@@ -1,8 +1,8 @@
 package dev.weir.meta.rest;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.meta.ViewAuthors;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.meta.catalog.WeirCatalog;
 import java.util.ArrayList;
 import java.util.HashMap;

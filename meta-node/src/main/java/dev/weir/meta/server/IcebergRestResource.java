@@ -1,6 +1,6 @@
 package dev.weir.meta.server;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.meta.rest.CatalogChange;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.meta.rest.RestRequest;

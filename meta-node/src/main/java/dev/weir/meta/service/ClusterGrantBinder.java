@@ -1,10 +1,10 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.config.MetaConfig.Bootstrap;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.ClusterGrants;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Ids;
 import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;

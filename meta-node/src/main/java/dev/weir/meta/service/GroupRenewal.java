@@ -1,8 +1,8 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OidcScopes;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.SignInPolicy;

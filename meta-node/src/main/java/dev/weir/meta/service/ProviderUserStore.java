@@ -1,9 +1,9 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.StoredAttributes;
 import dev.weir.meta.access.Subject;

@@ -1,12 +1,12 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Ids;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RoleRevisions;

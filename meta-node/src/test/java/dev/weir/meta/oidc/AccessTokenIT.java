@@ -6,12 +6,12 @@ import static dev.weir.meta.oidc.SignInFixture.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ResolveRequest;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.contracts.testing.TestingIdentityProvider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

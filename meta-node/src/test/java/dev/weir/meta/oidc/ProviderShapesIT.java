@@ -3,11 +3,11 @@ package dev.weir.meta.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.OidcSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingIdentityProvider;
 import dev.weir.meta.oidc.TestingShapedProvider.Refusal;
 import dev.weir.meta.oidc.TokenShape.Grant;

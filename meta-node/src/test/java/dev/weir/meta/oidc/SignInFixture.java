@@ -3,6 +3,7 @@ package dev.weir.meta.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaAuthenticator;
@@ -14,7 +15,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingIdentityProvider;
 import dev.weir.meta.TestingMeta;
 import io.grpc.StatusRuntimeException;

@@ -9,6 +9,7 @@ import static dev.weir.meta.oidc.SignInFixture.TENANT;
 import static dev.weir.meta.oidc.SignInFixture.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
@@ -17,7 +18,6 @@ import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingIdentityProvider;
 import dev.weir.meta.TestingMeta;
 import java.io.IOException;

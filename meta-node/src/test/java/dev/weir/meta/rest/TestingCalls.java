@@ -2,7 +2,7 @@ package dev.weir.meta.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.meta.MetaNode;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Ids;
 import dev.weir.meta.backup.ExportedState;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.contracts.query.Teams;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.crds.attachment.Attachment;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.reference.SecretKeyRef;

@@ -2,11 +2,11 @@ package dev.weir.operator.runtime;
 
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
-import dev.weir.engine.gateway.Cluster;
 import dev.weir.engine.protocol.scaling.ClusterWatch;
 import dev.weir.engine.protocol.scaling.DemandService;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.Cluster;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import dev.weir.operator.component.ComponentAddresses.HostPort;

@@ -1,5 +1,6 @@
 package dev.weir.server.app;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaAuthenticator;
@@ -8,7 +9,6 @@ import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
-import dev.weir.contracts.query.Caller;
 import dev.weir.datadir.DataDirectory;
 import io.grpc.StatusRuntimeException;
 import org.slf4j.Logger;

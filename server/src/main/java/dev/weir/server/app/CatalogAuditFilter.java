@@ -1,6 +1,6 @@
 package dev.weir.server.app;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.meta.rest.CatalogChange;
 import jakarta.enterprise.inject.Instance;

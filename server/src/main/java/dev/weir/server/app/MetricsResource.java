@@ -1,7 +1,7 @@
 package dev.weir.server.app;
 
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;

@@ -1,9 +1,9 @@
 package dev.weir.server.app;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;

@@ -2,7 +2,7 @@ package dev.weir.server.app;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.server.resources.CurrentRun;
 import dev.weir.server.resources.StoredResource;

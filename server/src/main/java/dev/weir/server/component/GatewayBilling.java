@@ -4,7 +4,7 @@ import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.bill.WorkMeter;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.database.activity.BillReader;
 import dev.weir.database.activity.BudgetMonitor;

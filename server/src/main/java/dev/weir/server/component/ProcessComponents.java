@@ -1,13 +1,13 @@
 package dev.weir.server.component;
 
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.contracts.upload.FileUploads;
 import dev.weir.engine.trino.access.TrinoEndpoint;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.storage.ObjectStore;

@@ -3,10 +3,10 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
-import dev.weir.contracts.query.Caller;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

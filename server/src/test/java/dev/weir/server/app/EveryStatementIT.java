@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.storage.PutCondition;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;

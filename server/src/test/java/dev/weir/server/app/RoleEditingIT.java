@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.ApiHeaders;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.session.ViewAsService;
 import io.quarkus.test.common.WithTestResource;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -13,7 +14,6 @@ import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.audit.AuditRepository;

@@ -6,14 +6,14 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static dev.weir.server.app.TestingAccess.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.client.testing.TestingApi;
-import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Coordination;
 import io.quarkus.test.common.WithTestResource;

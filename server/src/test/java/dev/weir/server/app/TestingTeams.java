@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
 import dev.weir.client.testing.TestingApi;
-import dev.weir.contracts.query.TeamToken;
+import dev.weir.contracts.caller.TeamToken;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -3,11 +3,11 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.config.Role;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.web.WebNode;
 import java.nio.file.Path;
 import java.util.Map;

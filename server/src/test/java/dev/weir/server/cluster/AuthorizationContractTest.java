@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.util.List;

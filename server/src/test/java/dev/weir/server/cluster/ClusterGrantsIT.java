@@ -3,6 +3,8 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.UserDirectory;
@@ -11,8 +13,6 @@ import dev.weir.contracts.meta.v1.ClusterGrants;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;

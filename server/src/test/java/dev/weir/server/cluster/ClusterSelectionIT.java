@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.flight.FlightSqlServer;

@@ -14,7 +14,7 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.testing.TestingCallers;
-import dev.weir.engine.command.ExportLease;
+import dev.weir.engine.command.write.ExportLease;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.server.testing.TestingBucketConnection;
 import dev.weir.server.testing.TestingQueryRunner;

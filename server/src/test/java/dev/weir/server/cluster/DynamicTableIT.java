@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
@@ -16,7 +17,6 @@ import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingWait;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.server.testing.TestingQueryRunner;

@@ -7,7 +7,7 @@ import static dev.weir.server.cluster.TestingFlightServer.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;

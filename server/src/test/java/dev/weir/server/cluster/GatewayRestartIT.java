@@ -10,7 +10,7 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.BackgroundQuery;
+import dev.weir.contracts.job.BackgroundQuery;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.testing.FaultReport;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.ComputeNode;
 import dev.weir.server.testing.TestingQueryRunner;

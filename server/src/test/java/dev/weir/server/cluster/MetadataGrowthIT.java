@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.StorageConfig;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.MetadataFileName;
 import dev.weir.storage.iceberg.MetadataFiles;

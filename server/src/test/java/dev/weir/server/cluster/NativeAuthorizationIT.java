@@ -4,8 +4,8 @@ import static dev.weir.server.cluster.TestingWarehouse.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,15 +5,15 @@ import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.SqlDialect;

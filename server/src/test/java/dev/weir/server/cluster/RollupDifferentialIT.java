@@ -5,9 +5,9 @@ import static dev.weir.server.testing.TestingQueryRunner.json;
 import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.access.GuestDisclosure;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.Grant;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.query.SqlDialect;

@@ -8,9 +8,9 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.Caller;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,18 +1,18 @@
 package dev.weir.server.cluster;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListRecordsRequest;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.WriteScheduler;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.write.WriteScheduler;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;

@@ -1,10 +1,10 @@
 package dev.weir.server.cluster;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.FlightConfig;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.EngineNode;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;

@@ -2,14 +2,14 @@ package dev.weir.server.cluster;
 
 import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.protocol.postgres.PostgresServer;
 import dev.weir.engine.protocol.postgres.catalog.SystemCatalog;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;

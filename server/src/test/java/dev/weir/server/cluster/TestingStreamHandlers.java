@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.command.Backlogs;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.dynamic.DynamicTables;
 import dev.weir.engine.stream.meta.MetaRecords;

@@ -1,11 +1,11 @@
 package dev.weir.server.cluster;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.component.ComponentToken;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingTrino;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationResolver;

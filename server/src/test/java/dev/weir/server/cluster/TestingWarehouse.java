@@ -1,5 +1,6 @@
 package dev.weir.server.cluster;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
@@ -7,7 +8,6 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.server.testing.TestingQueryRunner;

@@ -5,10 +5,10 @@ import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.engine.trino.access.TrinoAccess;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.filter.TableFilter.Operator;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -12,8 +14,6 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.testing.FaultReport;
 import dev.weir.contracts.trino.TrinoProperties;

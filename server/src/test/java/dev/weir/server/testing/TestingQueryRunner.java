@@ -1,6 +1,6 @@
 package dev.weir.server.testing;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;

@@ -1,8 +1,8 @@
 package dev.weir.web.audit;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.audit.AuditEntry;
 import dev.weir.database.audit.AuditFilter;

@@ -1,11 +1,11 @@
 package dev.weir.web.background;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.job.BackgroundQuery;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;

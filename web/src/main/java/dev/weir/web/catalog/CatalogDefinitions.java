@@ -1,10 +1,10 @@
 package dev.weir.web.catalog;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.owner.Ownership;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.catalog.RelationType;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.weir.web.catalog;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Suggestion;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;

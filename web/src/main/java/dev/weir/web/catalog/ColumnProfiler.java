@@ -1,7 +1,7 @@
 package dev.weir.web.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;

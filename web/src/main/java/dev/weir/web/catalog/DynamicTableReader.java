@@ -1,6 +1,7 @@
 package dev.weir.web.catalog;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Caller;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

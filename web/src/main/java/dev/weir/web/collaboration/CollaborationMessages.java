@@ -2,10 +2,10 @@ package dev.weir.web.collaboration;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.weir.web.collaboration;
 
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentRepository;

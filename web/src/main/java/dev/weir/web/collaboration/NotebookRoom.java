@@ -1,8 +1,8 @@
 package dev.weir.web.collaboration;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.notebook.NotebookDocument;
 import dev.weir.database.notebook.NotebookDocumentRepository.Progress;
 import dev.weir.database.notebook.NotebookEdit;

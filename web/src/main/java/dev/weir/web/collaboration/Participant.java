@@ -1,7 +1,7 @@
 package dev.weir.web.collaboration;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 
 /** A user who has a notebook open over a WebSocket connection. Only {@link #recheck} blocks. */
 public interface Participant {

@@ -1,12 +1,12 @@
 package dev.weir.web.compute;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.query.CacheUsage;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryGateway;

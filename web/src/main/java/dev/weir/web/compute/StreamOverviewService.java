@@ -1,12 +1,12 @@
 package dev.weir.web.compute;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
 import dev.weir.contracts.meta.v1.LogStatus;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;

@@ -1,8 +1,8 @@
 package dev.weir.web.console;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.web.api.console.ClusterSummary;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.weir.web.content;
 
 import dev.weir.content.ContentCache;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;

@@ -1,11 +1,11 @@
 package dev.weir.web.content;
 
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.TeamDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import java.util.regex.Pattern;
 

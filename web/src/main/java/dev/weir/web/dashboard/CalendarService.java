@@ -1,9 +1,9 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.dashboard.Calendars;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.validation.CalendarRules;

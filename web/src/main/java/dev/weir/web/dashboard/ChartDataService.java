@@ -1,14 +1,14 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceParser;

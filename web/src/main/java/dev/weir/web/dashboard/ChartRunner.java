@@ -1,5 +1,6 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.access.GuestColumns;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.PreparedChart;
@@ -8,7 +9,6 @@ import dev.weir.content.query.QueryCompiler;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;

@@ -1,5 +1,7 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.access.GuestColumns;
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartQuery;
@@ -10,13 +12,11 @@ import dev.weir.content.dashboard.DashboardView;
 import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestColumns;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;

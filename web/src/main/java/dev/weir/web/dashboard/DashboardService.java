@@ -2,13 +2,13 @@ package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.validation.Problem;

@@ -8,7 +8,7 @@ import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.EncodingChecks;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.StatementDescription;

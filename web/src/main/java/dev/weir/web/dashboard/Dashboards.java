@@ -1,5 +1,6 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartLinks;
@@ -7,7 +8,6 @@ import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.identity.ContentKind;

@@ -1,8 +1,8 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.query.TableName;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.CrossFilter;

@@ -7,7 +7,7 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.content.sqlchart.SqlModels;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.filter.FilterReach;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.DashboardSpec;

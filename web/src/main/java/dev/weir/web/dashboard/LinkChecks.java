@@ -3,7 +3,7 @@ package dev.weir.web.dashboard;
 import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.ChartLink;

@@ -2,9 +2,9 @@ package dev.weir.web.dashboard;
 
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.content.query.ResultOptions;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.document.Document;
 import dev.weir.web.api.dashboard.StructuredQueryRequest;

@@ -1,8 +1,8 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;

@@ -2,9 +2,9 @@ package dev.weir.web.draft;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

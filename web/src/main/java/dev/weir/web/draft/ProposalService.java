@@ -1,5 +1,6 @@
 package dev.weir.web.draft;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -7,7 +8,6 @@ import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.RepositorySettings;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.draft.PatchResponse;
 import dev.weir.web.api.draft.ProposalResponse;

@@ -1,9 +1,9 @@
 package dev.weir.web.embed;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.UserAttributes;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.weir.web.embed;
 
 import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.session.GuestToken;

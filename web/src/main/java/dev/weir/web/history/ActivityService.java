@@ -1,9 +1,9 @@
 package dev.weir.web.history;
 
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.activity.HistoryFilter;

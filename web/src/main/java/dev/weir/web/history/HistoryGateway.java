@@ -1,6 +1,6 @@
 package dev.weir.web.history;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;

@@ -1,8 +1,8 @@
 package dev.weir.web.home;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.Excerpts;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;

@@ -1,6 +1,6 @@
 package dev.weir.web.home;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.MarkedContent;
 import dev.weir.database.identity.ContentKey;

@@ -1,8 +1,8 @@
 package dev.weir.web.home;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.FavoriteAndVisitRepository;
 import dev.weir.database.content.MarkedContent;

@@ -1,10 +1,10 @@
 package dev.weir.web.job;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.job.ExportedFile;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.ExportedFile;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.queue.Job;

@@ -1,9 +1,9 @@
 package dev.weir.web.job;
 
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.Caller;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;

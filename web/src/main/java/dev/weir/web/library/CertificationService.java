@@ -1,9 +1,9 @@
 package dev.weir.web.library;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.crds.ApiGroup;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.content.Certification;

@@ -2,9 +2,9 @@ package dev.weir.web.library;
 
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;

@@ -1,9 +1,9 @@
 package dev.weir.web.lineage;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.lineage.DerivationRepository;

@@ -1,7 +1,7 @@
 package dev.weir.web.live;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;

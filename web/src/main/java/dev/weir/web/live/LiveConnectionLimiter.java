@@ -1,9 +1,9 @@
 package dev.weir.web.live;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.weir.web.mcp;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

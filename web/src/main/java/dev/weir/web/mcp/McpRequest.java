@@ -1,6 +1,6 @@
 package dev.weir.web.mcp;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import io.modelcontextprotocol.common.McpTransportContext;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

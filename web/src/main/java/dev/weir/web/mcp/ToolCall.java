@@ -1,7 +1,7 @@
 package dev.weir.web.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 

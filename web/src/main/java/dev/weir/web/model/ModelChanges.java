@@ -8,7 +8,7 @@ import dev.weir.content.dependency.Dependent;
 import dev.weir.content.dependency.ModelChange;
 import dev.weir.content.dependency.ModelRenames;
 import dev.weir.content.query.QuerySource;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.crds.model.Model;

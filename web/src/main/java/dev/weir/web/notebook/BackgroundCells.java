@@ -1,14 +1,14 @@
 package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.access.OutputGuard;
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.job.BackgroundQuery;
+import dev.weir.contracts.job.CellProgress;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CellProgress;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;

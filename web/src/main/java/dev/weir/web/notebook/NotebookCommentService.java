@@ -2,11 +2,11 @@ package dev.weir.web.notebook;
 
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;

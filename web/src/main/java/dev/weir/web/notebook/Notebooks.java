@@ -1,10 +1,10 @@
 package dev.weir.web.notebook;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.notebook.CellCompiler;
 import dev.weir.content.notebook.NotebookChartSource;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.notebook.Notebook;

@@ -2,9 +2,9 @@ package dev.weir.web.notebook;
 
 import dev.weir.content.Slug;
 import dev.weir.content.notebook.CellCompiler;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryStatus;

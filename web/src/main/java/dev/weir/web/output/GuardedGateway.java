@@ -1,7 +1,7 @@
 package dev.weir.web.output;
 
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.Caller;
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;

@@ -2,6 +2,7 @@ package dev.weir.web.owner;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.error.WeirException;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.StreamRecordKinds;
 import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.Ownership;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.BillReader;
 import dev.weir.database.notebook.NotebookRunRepository;
 import dev.weir.database.report.ReportRunRepository;

@@ -1,5 +1,6 @@
 package dev.weir.web.owner;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
@@ -18,7 +19,6 @@ import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Problems;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;

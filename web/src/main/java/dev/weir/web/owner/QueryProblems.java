@@ -2,14 +2,14 @@ package dev.weir.web.owner;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.owner.ManagedKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.validation.Problem;
 import dev.weir.database.content.ContentRepository;

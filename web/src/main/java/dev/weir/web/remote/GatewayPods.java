@@ -1,9 +1,9 @@
 package dev.weir.web.remote;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.VersionCheck;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import io.grpc.ManagedChannel;

@@ -6,13 +6,13 @@ import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowReceipt;
+import dev.weir.contracts.upload.FilePreview;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.weir.web.remote;
 
 import com.google.protobuf.ByteString;
-import dev.weir.contracts.query.CallerMessages;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.caller.CallerMessages;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.Filter;
 import dev.weir.contracts.query.v1.Source;
 import dev.weir.contracts.query.v1.StatementRequest;

@@ -1,11 +1,11 @@
 package dev.weir.web.remote;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryGateway;

@@ -1,10 +1,10 @@
 package dev.weir.web.remote;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.v1.CallerMessage;

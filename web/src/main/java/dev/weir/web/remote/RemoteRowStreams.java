@@ -1,9 +1,8 @@
 package dev.weir.web.remote;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
-import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.v1.ChannelRequest;
 import dev.weir.contracts.query.v1.LoadPart;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -14,6 +13,7 @@ import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.contracts.upload.FileUpload;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;

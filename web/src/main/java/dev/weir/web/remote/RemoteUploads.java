@@ -1,17 +1,17 @@
 package dev.weir.web.remote;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
-import dev.weir.contracts.query.FilePreview;
-import dev.weir.contracts.query.FileUpload;
-import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.v1.LoadHead;
 import dev.weir.contracts.query.v1.LoadPart;
 import dev.weir.contracts.query.v1.LoadResponse;
+import dev.weir.contracts.upload.FilePreview;
+import dev.weir.contracts.upload.FileUpload;
+import dev.weir.contracts.upload.FileUploads;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.weir.web.report;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.content.ContentCache;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.report.Report;

@@ -2,6 +2,7 @@ package dev.weir.web.role;
 
 import dev.weir.content.ContentCache;
 import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Grant;
@@ -9,7 +10,6 @@ import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.role.WarehouseRoleSpec;
 import dev.weir.web.api.access.GrantEntry;
 import dev.weir.web.api.access.OpenBaseTable;

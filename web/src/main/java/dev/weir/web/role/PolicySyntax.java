@@ -1,7 +1,7 @@
 package dev.weir.web.role;
 
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.sql.PolicySubqueries;
 import dev.weir.sql.PolicyValues;
 import dev.weir.sql.SqlSyntaxException;

@@ -1,5 +1,6 @@
 package dev.weir.web.role;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -8,7 +9,6 @@ import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.RoleRequest;
 import dev.weir.web.api.access.RoleResponse;

@@ -2,7 +2,7 @@ package dev.weir.web.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.ResourceDocument;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.console.StoredQuery;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;

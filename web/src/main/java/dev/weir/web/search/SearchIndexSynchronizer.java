@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.console.StoredQuery;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;

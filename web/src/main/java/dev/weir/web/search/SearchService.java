@@ -1,8 +1,8 @@
 package dev.weir.web.search;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.web.api.catalog.CatalogResponse;
 import dev.weir.web.api.search.HitKind;

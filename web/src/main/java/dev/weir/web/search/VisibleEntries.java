@@ -1,7 +1,7 @@
 package dev.weir.web.search;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.console.StoredQuery;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;

@@ -1,8 +1,8 @@
 package dev.weir.web.server;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.owner.OwnershipStore;

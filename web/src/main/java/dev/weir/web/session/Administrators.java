@@ -1,8 +1,8 @@
 package dev.weir.web.session;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 
 /** Restricts operations to administrators. */
 public final class Administrators {

@@ -1,6 +1,6 @@
 package dev.weir.web.session;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 
 /**
  * A newly created session.

@@ -2,12 +2,12 @@ package dev.weir.web.session;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.SessionRepository;
 import dev.weir.database.session.StoredSession;

@@ -1,5 +1,6 @@
 package dev.weir.web.session;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaAuthenticator;
@@ -12,7 +13,6 @@ import dev.weir.contracts.meta.v1.CompleteSignInRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.NewTokenResponse;
 import dev.weir.web.api.access.OidcAuthorizationRequest;

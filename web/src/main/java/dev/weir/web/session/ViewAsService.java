@@ -1,10 +1,10 @@
 package dev.weir.web.session;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.ViewAsRequest;
 import dev.weir.web.api.access.ViewAsStatus;

@@ -2,9 +2,9 @@ package dev.weir.web.sharing;
 
 import dev.weir.content.ContentValidation;
 import dev.weir.content.SharingBinder;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.content.Sharing;

@@ -1,8 +1,8 @@
 package dev.weir.web.sharing;
 
 import dev.weir.content.ResourceDocument;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;

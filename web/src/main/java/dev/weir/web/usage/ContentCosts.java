@@ -2,8 +2,8 @@ package dev.weir.web.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.web.api.dashboard.DashboardResponse;

@@ -1,9 +1,9 @@
 package dev.weir.web.usage;
 
 import dev.weir.content.Slug;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.crds.cost.Cost;
 import dev.weir.database.activity.QueryHistory;

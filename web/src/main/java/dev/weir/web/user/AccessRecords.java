@@ -1,5 +1,7 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -9,8 +11,6 @@ import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.access.DirectoryResponse;
 import dev.weir.web.api.access.DirectoryResponse.DirectoryRole;
 import dev.weir.web.api.access.DirectoryResponse.DirectoryUser;

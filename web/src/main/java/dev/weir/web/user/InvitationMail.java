@@ -1,9 +1,9 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.mail.Mailer;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,5 +1,7 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
@@ -9,8 +11,6 @@ import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.audit.AuditRepository;
 import dev.weir.database.session.Invitation;

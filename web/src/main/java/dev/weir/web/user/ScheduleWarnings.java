@@ -1,7 +1,7 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;

@@ -1,5 +1,6 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.owner.ServiceTokens;
 import dev.weir.contracts.owner.ServiceTokens.Entry;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.session.Administrators;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
-import dev.weir.contracts.query.Ids;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.audit.AuditRepository;

@@ -1,9 +1,9 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.database.session.Invitation;
 import dev.weir.web.api.access.UserResponse;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -11,8 +13,6 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.Invitation;

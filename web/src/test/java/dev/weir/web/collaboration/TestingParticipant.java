@@ -3,7 +3,7 @@ package dev.weir.web.collaboration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.notebook.NotebookDocument;
 import dev.weir.database.notebook.NotebookEdit;
 import dev.weir.web.collaboration.NotebookScript.Change;

@@ -3,8 +3,8 @@ package dev.weir.web.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.console.ConsoleParameter;
 import dev.weir.web.api.console.ConsoleTab;

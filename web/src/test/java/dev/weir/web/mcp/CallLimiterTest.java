@@ -3,7 +3,7 @@ package dev.weir.web.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import java.util.List;
 import org.junit.jupiter.api.Test;

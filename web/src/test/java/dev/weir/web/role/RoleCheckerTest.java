@@ -2,10 +2,10 @@ package dev.weir.web.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.access.GrantEntry;
 import dev.weir.web.api.access.RoleCheck.GrantCheck;
 import dev.weir.web.api.access.RoleRequest;

@@ -1,14 +1,14 @@
 package dev.weir.web.server;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.contracts.upload.FileUploads;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.activity.QueryHistory;

@@ -3,10 +3,10 @@ package dev.weir.web.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.web.WebNode;

@@ -1,5 +1,6 @@
 package dev.weir.web.testing;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
@@ -26,7 +27,6 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingEmptyRecords;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

@@ -1,15 +1,15 @@
 package dev.weir.web.testing;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.cache.MemoryCacheBackend;
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.SharedServer;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ResourceDocument;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.content.ContentRepository;

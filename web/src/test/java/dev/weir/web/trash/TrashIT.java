@@ -3,9 +3,9 @@ package dev.weir.web.trash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.owner.OwnershipStore;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.content.TrashRepository;
 import dev.weir.database.identity.ContentKind;

@@ -1,6 +1,6 @@
 package dev.weir.worker.notebook;
 
-import dev.weir.contracts.query.BackgroundQuery;
+import dev.weir.contracts.job.BackgroundQuery;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.notebook.NotebookResultRepository;

@@ -1,8 +1,8 @@
 package dev.weir.worker.notebook;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.contracts.query.CellProgress;
+import dev.weir.contracts.job.BackgroundQuery;
+import dev.weir.contracts.job.CellProgress;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;

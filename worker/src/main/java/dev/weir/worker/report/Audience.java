@@ -1,10 +1,10 @@
 package dev.weir.worker.report;
 
+import dev.weir.access.OutputGuard;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.crds.report.Recipient;
 import dev.weir.crds.report.ReportSpec;

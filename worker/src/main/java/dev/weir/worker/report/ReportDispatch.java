@@ -1,8 +1,8 @@
 package dev.weir.worker.report;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.BucketRecipient;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.report.document.Document;

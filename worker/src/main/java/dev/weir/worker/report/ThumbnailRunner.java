@@ -1,9 +1,9 @@
 package dev.weir.worker.report;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.report.thumbnail.ThumbnailRenderer;
 import dev.weir.report.thumbnail.ThumbnailRequest;
 import dev.weir.worker.run.JobHandler;

@@ -1,10 +1,10 @@
 package dev.weir.worker.run;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.job.BackgroundQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;

@@ -1,5 +1,7 @@
 package dev.weir.worker.run;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -9,8 +11,6 @@ import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.report.BucketRecipient;

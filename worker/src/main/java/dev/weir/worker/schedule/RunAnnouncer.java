@@ -1,12 +1,12 @@
 package dev.weir.worker.schedule;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.activity.BillReader;
 import dev.weir.database.content.ContentReferences;

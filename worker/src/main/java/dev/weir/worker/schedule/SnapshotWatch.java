@@ -1,5 +1,6 @@
 package dev.weir.worker.schedule;
 
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.meta.ChangeCursor;
 import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -8,7 +9,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Ids;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.weir.engine.session;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import java.time.Instant;

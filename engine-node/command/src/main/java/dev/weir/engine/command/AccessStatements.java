@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
@@ -21,7 +22,6 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.RolePrivileges;
 import dev.weir.contracts.meta.v1.StageChangeRequest;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;

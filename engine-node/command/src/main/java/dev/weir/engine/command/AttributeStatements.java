@@ -1,11 +1,11 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import java.util.List;

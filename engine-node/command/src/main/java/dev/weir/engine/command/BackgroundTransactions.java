@@ -1,13 +1,14 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.SessionCommand;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.transaction.TransactionStatements;

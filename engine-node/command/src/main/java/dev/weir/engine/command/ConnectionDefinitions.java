@@ -1,8 +1,8 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.ConnectionCommand.CredentialSource;
 import dev.weir.engine.federation.ConnectionSettings;

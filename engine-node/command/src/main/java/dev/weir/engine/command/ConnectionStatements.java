@@ -1,12 +1,13 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
+import dev.weir.engine.command.ddl.ViewStatements;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalCatalog;

@@ -1,7 +1,7 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.storage.iceberg.FileKeyRange;
 import dev.weir.storage.iceberg.KeyRanges;

@@ -1,5 +1,7 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -17,8 +19,6 @@ import dev.weir.contracts.meta.v1.ReadLogResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.TrimLogRequest;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.session.QueryContext;

@@ -7,6 +7,7 @@ import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
+import dev.weir.engine.command.ddl.DroppedTables;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.dml.QueryColumns;
 import dev.weir.engine.write.table.TableAccess;

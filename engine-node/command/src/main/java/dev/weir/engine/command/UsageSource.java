@@ -2,7 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.BudgetUse;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import java.util.List;
 

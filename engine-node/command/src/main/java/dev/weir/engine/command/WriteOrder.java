@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WarningCode;
@@ -8,7 +9,6 @@ import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.PreparedTransaction;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.Sources;
 import dev.weir.engine.analyzer.command.Target;

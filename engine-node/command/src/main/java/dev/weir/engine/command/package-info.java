@@ -1,4 +1,4 @@
-/** Execution of parsed commands: DDL, access control and SHOW. */
+/** Dispatches parsed commands, and runs those for access control, connections and SHOW. */
 @NullMarked
 package dev.weir.engine.command;
 

@@ -3,7 +3,7 @@ package dev.weir.engine.transaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
+import dev.weir.engine.analyzer.metadata.ColumnTypeHistory;
 import dev.weir.engine.write.commit.TombstoneHistory;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.FileChanges;

@@ -1,7 +1,7 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Audit;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.lineage.StatementUsage;

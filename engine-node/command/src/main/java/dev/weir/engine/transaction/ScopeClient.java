@@ -1,5 +1,6 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.v1.Pointer;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.StageChangeRequest;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Caller;
 import java.util.List;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;

@@ -1,8 +1,8 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.write.table.CatalogProvider;
 import java.util.List;
 import org.apache.iceberg.catalog.Catalog;

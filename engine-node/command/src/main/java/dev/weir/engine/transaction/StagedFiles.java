@@ -1,9 +1,9 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Pointer;
-import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.storage.iceberg.MetadataFileName;
 import java.util.List;
 import org.apache.iceberg.Snapshot;

@@ -1,5 +1,6 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
@@ -9,7 +10,6 @@ import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse.Outcome;
 import dev.weir.contracts.meta.v1.TransactionNote;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;

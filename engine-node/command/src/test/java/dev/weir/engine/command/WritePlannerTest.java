@@ -2,7 +2,7 @@ package dev.weir.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

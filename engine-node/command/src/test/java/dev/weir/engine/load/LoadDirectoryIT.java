@@ -2,8 +2,8 @@ package dev.weir.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;

@@ -2,9 +2,9 @@ package dev.weir.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.load.upload.Upload;

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.engine.write.dml.ParameterRows;
 import java.io.IOException;
 import java.nio.file.Path;

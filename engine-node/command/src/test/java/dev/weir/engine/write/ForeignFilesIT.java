@@ -3,9 +3,9 @@ package dev.weir.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.write.file.StagedWork;
-import dev.weir.engine.write.file.StagingArea;
 import dev.weir.engine.write.maintenance.OrphanSweep;
+import dev.weir.engine.write.staging.StagedWork;
+import dev.weir.engine.write.staging.StagingArea;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.UncalledHost;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.ParameterBinding;
+import dev.weir.engine.execution.parameter.ParameterBinding;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,16 +1,16 @@
 package dev.weir.engine.write;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.command.Backlogs;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DynamicTableHandler;
 import dev.weir.engine.command.StreamCommands;
+import dev.weir.engine.command.ddl.DynamicTableHandler;
 import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.weir.engine.write;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.testing.TestingCallers;
@@ -14,8 +14,8 @@ import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.analyzer.command.WriteCommand;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.WriteScheduler;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.write.WriteScheduler;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.UploadDirectory;

@@ -1,7 +1,4 @@
-/**
- * Caches of table data on the disk of a compute node, and the store and build queue that the hot
- * tier and rollups have in common.
- */
+/** Caches of a table's data files on the disk of a compute node. */
 @NullMarked
 package dev.weir.engine.cache;
 

@@ -1,6 +1,6 @@
 package dev.weir.engine.planner;
 
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.TableFilter;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iceberg.expressions.Expression;

@@ -2,10 +2,10 @@ package dev.weir.engine.planner;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.analyzer.metadata.SingleFlightLoader;
 import dev.weir.engine.analyzer.resolve.ForeignLocations;
 import dev.weir.engine.analyzer.resolve.ForeignTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
 import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.storage.iceberg.RecentVersions;
 import java.io.IOException;

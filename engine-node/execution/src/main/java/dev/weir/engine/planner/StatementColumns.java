@@ -1,6 +1,6 @@
 package dev.weir.engine.planner;
 
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.PolicySources;

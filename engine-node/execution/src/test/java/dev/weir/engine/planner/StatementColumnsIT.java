@@ -4,11 +4,11 @@ import static dev.weir.engine.testing.TestingEngine.ADA;
 import static org.apache.iceberg.types.Types.NestedField.optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.engine.execution.duckdb.DuckSession;
+import dev.weir.engine.execution.statement.DuckSession;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.testing.TestingEngine;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.weir.engine.testing;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.HotDatabase;
-import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
-import dev.weir.engine.execution.duckdb.HotTables;
-import dev.weir.engine.execution.duckdb.HotWrite;
+import dev.weir.engine.execution.hot.HotDatabase;
+import dev.weir.engine.execution.hot.HotDatabaseBuilder;
+import dev.weir.engine.execution.hot.HotTables;
+import dev.weir.engine.execution.hot.HotWrite;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.weir.engine.testing;
 
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.engine.cache.file.FileCacheWithFallback;
-import dev.weir.engine.execution.duckdb.DataFileLocator;
-import dev.weir.engine.execution.duckdb.FileStreamer;
+import dev.weir.engine.execution.scan.DataFileLocator;
+import dev.weir.engine.execution.scan.FileStreamer;
 import dev.weir.engine.planner.FileRead;
 import java.time.Instant;
 import java.util.Collection;

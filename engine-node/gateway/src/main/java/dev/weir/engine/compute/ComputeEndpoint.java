@@ -16,7 +16,7 @@ import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.statement.DuckSessions;
 import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.AdmissionController;

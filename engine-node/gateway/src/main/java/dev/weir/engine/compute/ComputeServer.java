@@ -14,7 +14,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.statement.DuckSessions;
 import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.task.StatementRunner;
 import io.grpc.Server;

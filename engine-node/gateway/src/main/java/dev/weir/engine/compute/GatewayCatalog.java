@@ -5,7 +5,7 @@ import dev.weir.contracts.engine.v1.GatewayResponse;
 import dev.weir.contracts.engine.v1.NamespaceLevels;
 import dev.weir.contracts.engine.v1.StageTable;
 import dev.weir.contracts.engine.v1.TableState;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.write.table.TableAccess;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.weir.contracts.engine.v1.CommitTable;
 import dev.weir.contracts.engine.v1.GatewayRequest;
 import dev.weir.contracts.engine.v1.TableState;
 import dev.weir.contracts.engine.v1.TableVersion;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import java.util.Objects;
 import org.apache.iceberg.LocationProviders;
 import org.apache.iceberg.MetadataUpdateParser;

@@ -1,12 +1,12 @@
 package dev.weir.engine.compute;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.engine.v1.GatewayRequest;
 import dev.weir.contracts.engine.v1.ReadUpload;
 import dev.weir.contracts.engine.v1.UploadedFile;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.write.table.SqlFailures;

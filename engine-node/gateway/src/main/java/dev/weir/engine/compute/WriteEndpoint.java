@@ -11,7 +11,7 @@ import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.command.write.WriteOutcome;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.task.QueryCanceller;

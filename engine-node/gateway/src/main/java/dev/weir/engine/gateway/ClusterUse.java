@@ -4,6 +4,9 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.gateway.cluster.HealthCheck;
+import dev.weir.engine.gateway.rewrite.StatementCache;
+import dev.weir.engine.task.ClusterDefinitions;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -1,15 +1,20 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.bill.Workload;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.command.WriteOutcome;
-import dev.weir.engine.command.WriteScheduler;
-import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.command.write.WriteOutcome;
+import dev.weir.engine.command.write.WriteScheduler;
+import dev.weir.engine.command.write.WriteTask;
+import dev.weir.engine.gateway.cluster.Clusters;
+import dev.weir.engine.gateway.tracking.LimitErrors;
+import dev.weir.engine.gateway.trino.TrinoWrites;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.Cluster;
+import dev.weir.engine.task.ClusterDefinitions;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.task.NodeLostException;

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.gateway.tracking.TrackedQuery;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.BufferedResult;
 import dev.weir.engine.result.CommandRows;

@@ -2,7 +2,7 @@ package dev.weir.engine.gateway;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 
 /**
  * Stores each caller's {@code SET max_threads} value, which EXPLAIN PIPELINE displays. Thread-safe.

@@ -2,13 +2,13 @@ package dev.weir.engine.gateway;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.contracts.query.FilterFinding;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.statement.DuckSessions;
 import dev.weir.engine.session.QueryContext;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,13 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.gateway.cluster.Clusters;
+import dev.weir.engine.gateway.tracking.QueryRegistry;
+import dev.weir.engine.gateway.tracking.TrackedQuery;
+import dev.weir.engine.task.Cluster;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.DemandSnapshot;
 import java.time.Duration;

@@ -2,7 +2,11 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.QueryState;
-import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.execution.statement.SessionDescription;
+import dev.weir.engine.gateway.cluster.Clusters;
+import dev.weir.engine.gateway.tracking.LimitedSink;
+import dev.weir.engine.gateway.tracking.QueryWaits;
+import dev.weir.engine.gateway.tracking.TrackedQuery;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.ResultSpool.ResultWriter;

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.gateway.rewrite.StatementRewrites;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.sql.Token;

@@ -1,15 +1,15 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ChangePreparedSqlRequest;
 import dev.weir.contracts.meta.v1.LoadPreparedSqlRequest;
 import dev.weir.contracts.meta.v1.PreparedSql;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
-import dev.weir.engine.analyzer.command.PreparedParser;
 import dev.weir.engine.analyzer.command.PreparedSyntax;
+import dev.weir.engine.analyzer.command.parse.PreparedParser;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -11,8 +11,15 @@ import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
+import dev.weir.engine.gateway.rewrite.StatementCache;
+import dev.weir.engine.gateway.tracking.LimitErrors;
+import dev.weir.engine.gateway.tracking.QueryIds;
+import dev.weir.engine.gateway.tracking.QueryRegistry;
+import dev.weir.engine.gateway.tracking.QuerySpans;
+import dev.weir.engine.gateway.tracking.TrackedQuery;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterDefinitions;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.task.QueryCanceller;

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterDefinitions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,7 +1,4 @@
-/**
- * Takes a statement from submission to result: result cache, admission queue, node selection and
- * execution.
- */
+/** Takes a statement from submission to result: authorization, admission and execution. */
 @NullMarked
 package dev.weir.engine.gateway;
 

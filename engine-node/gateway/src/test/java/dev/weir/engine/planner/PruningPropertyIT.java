@@ -3,9 +3,9 @@ package dev.weir.engine.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingNode;
 import java.nio.file.Path;

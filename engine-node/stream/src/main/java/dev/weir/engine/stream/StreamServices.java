@@ -1,7 +1,7 @@
 package dev.weir.engine.stream;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.command.Backlogs;
 import dev.weir.engine.stream.lease.LeasedTasks;
 import dev.weir.engine.stream.log.LogAppliers;

@@ -2,7 +2,7 @@ package dev.weir.engine.trino;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.engine.analyzer.parse.Similarity;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.session.QueryContext;

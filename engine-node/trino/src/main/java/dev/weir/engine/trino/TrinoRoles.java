@@ -1,10 +1,10 @@
 package dev.weir.engine.trino;
 
-import dev.weir.contracts.query.FilterFinding;
-import dev.weir.contracts.query.FilterFinding.Topic;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.TableRoles;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.filter.TableRoles;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;

@@ -2,13 +2,13 @@ package dev.weir.engine.trino;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.FilterFinding;
-import dev.weir.contracts.query.FilterFinding.Topic;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;

@@ -3,10 +3,10 @@ package dev.weir.engine.trino;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;

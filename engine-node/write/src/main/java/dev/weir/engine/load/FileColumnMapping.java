@@ -2,8 +2,8 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.engine.write.file.MappedSource;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.engine.write.source.MappedSource;
 import dev.weir.engine.write.table.TableLayout;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
-import dev.weir.engine.write.file.DuplicateKey;
-import dev.weir.engine.write.file.MappedSource;
-import dev.weir.engine.write.file.WriteSource;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
+import dev.weir.engine.write.source.DuplicateKey;
+import dev.weir.engine.write.source.MappedSource;
+import dev.weir.engine.write.source.WriteSource;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.formats.RowFile;
 import dev.weir.types.SqlType;

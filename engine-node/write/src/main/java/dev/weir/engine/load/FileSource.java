@@ -2,7 +2,7 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.write.file.MappedSource;
+import dev.weir.engine.write.source.MappedSource;
 import dev.weir.engine.write.table.SqlFailures;
 import java.nio.file.Path;
 import java.sql.SQLException;

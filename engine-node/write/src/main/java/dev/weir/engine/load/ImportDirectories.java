@@ -1,11 +1,11 @@
 package dev.weir.engine.load;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FilePattern;
 import dev.weir.contracts.files.LocalFiles;
 import dev.weir.contracts.files.SkippedFiles;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.load.upload.UploadDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.weir.engine.load;
 
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import dev.weir.formats.RowFile;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;

@@ -2,10 +2,10 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.engine.write.file.CancellableSqlRunner;
-import dev.weir.engine.write.file.MappedSource;
-import dev.weir.engine.write.file.StagedWork;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.engine.write.source.MappedSource;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
+import dev.weir.engine.write.staging.StagedWork;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.formats.RowFile;
 import dev.weir.formats.source.TextOptions;

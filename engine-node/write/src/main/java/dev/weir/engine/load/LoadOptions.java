@@ -2,7 +2,7 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import dev.weir.engine.write.table.NearestName;
 import java.util.ArrayList;
 import java.util.EnumMap;

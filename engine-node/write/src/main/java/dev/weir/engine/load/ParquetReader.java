@@ -1,8 +1,8 @@
 package dev.weir.engine.load;
 
-import dev.weir.engine.execution.duckdb.Microseconds;
-import dev.weir.engine.write.file.CancellableSqlRunner;
-import dev.weir.engine.write.file.MappedSource;
+import dev.weir.engine.execution.scan.Microseconds;
+import dev.weir.engine.write.source.MappedSource;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.sql.SqlText;
 import dev.weir.types.SqlType;
 import dev.weir.types.ValueLoss;

@@ -1,7 +1,7 @@
 package dev.weir.engine.load;
 
 import dev.weir.contracts.files.ObjectReference;
-import dev.weir.engine.write.file.MappedSource;
+import dev.weir.engine.write.source.MappedSource;
 import dev.weir.sql.SqlText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

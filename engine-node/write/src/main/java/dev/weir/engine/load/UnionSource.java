@@ -2,9 +2,9 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.KeyCheck;
-import dev.weir.engine.write.file.WriteSource;
+import dev.weir.engine.write.source.WriteSource;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import dev.weir.formats.RowFile;
 import dev.weir.formats.RowFile.FaultPolicy;
 import dev.weir.formats.source.TextOptions;

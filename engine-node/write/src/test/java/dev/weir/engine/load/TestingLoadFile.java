@@ -1,7 +1,7 @@
 package dev.weir.engine.load;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

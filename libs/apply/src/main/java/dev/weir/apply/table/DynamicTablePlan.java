@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.apply.status.ApplyOutcome;
 import dev.weir.apply.status.LastRun;
 import dev.weir.apply.status.StatusFailures;
-import dev.weir.contracts.query.Teams;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.DynamicStatus;
 import dev.weir.crds.table.Table;

@@ -2,7 +2,7 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.QueryCompiler;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.query.StructuredQuery;

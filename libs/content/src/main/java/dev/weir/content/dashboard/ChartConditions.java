@@ -1,5 +1,6 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QueryFilters;
 import dev.weir.content.query.QuerySource;
@@ -7,13 +8,12 @@ import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
 import dev.weir.content.sqlchart.ColumnRole;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.model.SqlModel;
 import dev.weir.contracts.query.FilterFindings;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.SqlModel;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.query.QueryFilter;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.query.Mark;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.crds.dashboard.ChartLink;
 import dev.weir.crds.dashboard.Filter;
 import java.time.Instant;

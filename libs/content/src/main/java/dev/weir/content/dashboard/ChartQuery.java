@@ -1,12 +1,12 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.query.ResultOptions;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.query.Calculation;

@@ -1,8 +1,8 @@
 package dev.weir.content.dashboard;
 
-import dev.weir.contracts.query.FilterFinding;
+import dev.weir.access.GuestDisclosure;
+import dev.weir.contracts.filter.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryStatus;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.query.TableName;
-import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.regex.Pattern;

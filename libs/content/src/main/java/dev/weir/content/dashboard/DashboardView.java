@@ -1,5 +1,6 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.JsonRows;
 import dev.weir.content.query.Mark;
@@ -12,13 +13,12 @@ import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
 import dev.weir.content.sqlchart.SqlChartQuery;
 import dev.weir.content.sqlchart.SqlModels;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestDisclosure;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;

@@ -3,7 +3,7 @@ package dev.weir.content.dashboard;
 import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.filter.FilterReach;
 import dev.weir.crds.dashboard.FilterEffect;
 import dev.weir.crds.dashboard.FilterJoin;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.access.GuestDisclosure;
 import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.crds.query.StructuredQuery;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.QuerySource;
-import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;

@@ -1,7 +1,7 @@
 package dev.weir.content.dashboard;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.report.rows.FilterNotices;
 import java.util.Collection;

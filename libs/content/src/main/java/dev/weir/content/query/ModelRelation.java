@@ -1,8 +1,8 @@
 package dev.weir.content.query;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.SqlModel;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.model.SqlModel;
 import dev.weir.crds.model.CalculatedColumn;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;

@@ -1,9 +1,9 @@
 package dev.weir.content.query;
 
-import dev.weir.contracts.query.FilterFinding;
-import dev.weir.contracts.query.FilterFinding.Topic;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.FilterReach.ModelRole;
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.FilterReach.ModelRole;
 import dev.weir.crds.model.ModelJoin;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.weir.content.query;
 
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.filter.FilterReach;
 import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.QuerySort;

@@ -1,7 +1,7 @@
 package dev.weir.content.query;
 
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.query.FilterOperator;
 import dev.weir.crds.query.QueryFilter;

@@ -1,7 +1,7 @@
 package dev.weir.content.sqlchart;
 
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.FilterReach.ModelRole;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.FilterReach.ModelRole;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;

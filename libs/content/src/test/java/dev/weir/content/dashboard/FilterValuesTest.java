@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.TableFilter.Operator;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.filter.TableFilter.Operator;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterDefault;
 import dev.weir.crds.dashboard.FilterTarget;

@@ -1,6 +1,6 @@
 package dev.weir.contracts.bill;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import java.time.Duration;
 import java.time.Instant;

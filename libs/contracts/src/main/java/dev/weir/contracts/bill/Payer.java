@@ -1,6 +1,6 @@
 package dev.weir.contracts.bill;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 
 /**
  * The principal and the team that are billed for work. The work counts for the budgets of the

@@ -1,12 +1,12 @@
 package dev.weir.contracts.bill;
 
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.Teams;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

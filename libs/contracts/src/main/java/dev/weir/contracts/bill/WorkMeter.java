@@ -1,8 +1,8 @@
 package dev.weir.contracts.bill;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.weir.contracts.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Failure;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Refresh;
 import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Caller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

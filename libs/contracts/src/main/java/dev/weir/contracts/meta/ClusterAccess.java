@@ -1,12 +1,12 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.ClusterGrants;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

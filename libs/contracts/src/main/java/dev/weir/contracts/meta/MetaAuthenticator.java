@@ -1,9 +1,9 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
 
 /**
  * Authenticates tokens by calling the meta service. Results are not cached, so a revoked token is

@@ -1,9 +1,9 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
@@ -8,9 +11,6 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
-import dev.weir.contracts.query.Teams;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

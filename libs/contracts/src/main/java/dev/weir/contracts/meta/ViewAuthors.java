@@ -1,7 +1,7 @@
 package dev.weir.contracts.meta;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

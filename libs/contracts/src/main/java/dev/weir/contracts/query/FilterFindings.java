@@ -2,6 +2,7 @@ package dev.weir.contracts.query;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.filter.FilterFinding;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import dev.weir.contracts.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**

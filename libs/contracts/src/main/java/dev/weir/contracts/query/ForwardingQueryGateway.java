@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import dev.weir.contracts.caller.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

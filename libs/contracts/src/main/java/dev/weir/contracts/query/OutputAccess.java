@@ -1,6 +1,8 @@
 package dev.weir.contracts.query;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.weir.contracts.query;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.filter.TableFilter;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

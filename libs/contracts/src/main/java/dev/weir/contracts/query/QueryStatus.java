@@ -2,6 +2,7 @@ package dev.weir.contracts.query;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.filter.FilterFinding;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

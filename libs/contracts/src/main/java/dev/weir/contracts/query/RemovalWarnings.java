@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import dev.weir.contracts.caller.Caller;
 import java.util.List;
 
 /** Predicts which models, dashboards, notebooks and reports a removal breaks. Thread-safe. */

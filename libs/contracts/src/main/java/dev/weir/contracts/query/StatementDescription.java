@@ -1,6 +1,7 @@
 package dev.weir.contracts.query;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weir.contracts.filter.TableRoles;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.weir.contracts.rows;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.util.List;
 import java.util.Map;
 

@@ -2,12 +2,12 @@ package dev.weir.contracts.bill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.testing.TestingCallers;
 import java.time.Duration;
 import java.time.Instant;

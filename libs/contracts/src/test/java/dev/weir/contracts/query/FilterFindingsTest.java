@@ -2,6 +2,7 @@ package dev.weir.contracts.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.filter.FilterFinding;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;

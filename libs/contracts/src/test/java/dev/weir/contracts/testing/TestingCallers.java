@@ -1,8 +1,8 @@
 package dev.weir.contracts.testing;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 
 /**
  * Creates callers without a meta service. Users and roles are given by their {@linkplain Ids IDs},

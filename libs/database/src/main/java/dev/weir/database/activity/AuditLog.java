@@ -2,8 +2,8 @@ package dev.weir.database.activity;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.audit.AuditEntry;
 import dev.weir.database.audit.AuditIdGenerator;

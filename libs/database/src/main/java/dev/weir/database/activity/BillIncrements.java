@@ -4,7 +4,7 @@ import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.bill.Payer;
 import dev.weir.contracts.bill.Workload;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,12 +2,12 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.BudgetUse;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.PriceRepository.StoredPrice;
 import java.time.InstantSource;

@@ -3,7 +3,7 @@ package dev.weir.database.activity;
 import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.BillMeasures;
 import dev.weir.contracts.bill.Workload;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.PriceRepository.StoredPrice;
 import dev.weir.database.jdbc.JdbcStatements;

@@ -2,7 +2,7 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.BudgetUse.BudgetState;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.task.PeriodicTask;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.weir.database.activity;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
 import java.io.BufferedReader;

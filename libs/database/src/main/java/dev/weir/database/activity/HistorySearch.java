@@ -1,8 +1,8 @@
 package dev.weir.database.activity;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.query.ClusterQuery;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.database.jdbc.JdbcStatements;

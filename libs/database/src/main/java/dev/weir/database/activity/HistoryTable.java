@@ -1,6 +1,6 @@
 package dev.weir.database.activity;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
 import java.sql.Connection;

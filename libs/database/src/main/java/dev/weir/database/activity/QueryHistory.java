@@ -2,9 +2,9 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.bill.Payer;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;

@@ -1,6 +1,6 @@
 package dev.weir.database.activity;
 
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.ResultSet;

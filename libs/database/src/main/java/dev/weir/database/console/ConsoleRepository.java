@@ -1,6 +1,6 @@
 package dev.weir.database.console;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentTable;
 import dev.weir.database.content.Sharing;

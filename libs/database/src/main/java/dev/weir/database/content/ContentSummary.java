@@ -1,7 +1,7 @@
 package dev.weir.database.content;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;

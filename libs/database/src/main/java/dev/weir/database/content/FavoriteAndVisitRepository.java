@@ -1,6 +1,6 @@
 package dev.weir.database.content;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.JdbcStatements;

@@ -1,6 +1,6 @@
 package dev.weir.database.content;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.weir.database.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentName;

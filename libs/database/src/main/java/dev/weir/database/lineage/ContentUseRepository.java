@@ -1,8 +1,8 @@
 package dev.weir.database.lineage;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.JdbcStatements;

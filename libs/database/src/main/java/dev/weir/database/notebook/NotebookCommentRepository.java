@@ -1,6 +1,6 @@
 package dev.weir.database.notebook;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.jdbc.AdditionalWrite;

@@ -1,9 +1,9 @@
 package dev.weir.database.report;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;

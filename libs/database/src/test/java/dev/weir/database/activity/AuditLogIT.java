@@ -3,8 +3,8 @@ package dev.weir.database.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.DatabaseConfig;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.audit.AuditEntry;

@@ -2,8 +2,8 @@ package dev.weir.database.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.database.content.Sharing.Audience;
 import dev.weir.database.content.Sharing.Grant;

@@ -1,8 +1,8 @@
 package dev.weir.formats.source;
 
 import dev.weir.contracts.error.Excerpts;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the warnings and errors about an input file in a consistent format. */

@@ -1,8 +1,8 @@
 package dev.weir.formats.source;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FilePreview.FileNote;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

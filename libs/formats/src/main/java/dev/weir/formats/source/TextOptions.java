@@ -2,8 +2,8 @@ package dev.weir.formats.source;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
-import dev.weir.contracts.query.FileOption.Tool;
+import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.FileOption.Tool;
 import dev.weir.formats.value.DateOrder;
 import dev.weir.formats.value.DatePattern;
 import java.time.DateTimeException;

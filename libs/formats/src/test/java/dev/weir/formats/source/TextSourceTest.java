@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Reader;

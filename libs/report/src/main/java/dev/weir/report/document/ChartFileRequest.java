@@ -2,7 +2,7 @@ package dev.weir.report.document;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.GuestColumns;
+import dev.weir.access.GuestColumns;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.rows.ChartRows;

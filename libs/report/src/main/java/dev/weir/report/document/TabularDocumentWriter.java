@@ -3,7 +3,7 @@ package dev.weir.report.document;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.job.ExportFormat;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.report.file.ArrowResultSource;
 import dev.weir.report.file.FileOptions;

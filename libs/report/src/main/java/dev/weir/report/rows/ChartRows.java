@@ -2,9 +2,9 @@ package dev.weir.report.rows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.access.GuestColumns;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;

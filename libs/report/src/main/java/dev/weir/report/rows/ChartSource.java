@@ -1,7 +1,7 @@
 package dev.weir.report.rows;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import java.time.ZonedDateTime;
 
 /** Loads the charts of a dashboard or notebook for a report. Thread-safe. */

@@ -1,10 +1,10 @@
 package dev.weir.report.thumbnail;
 
+import dev.weir.access.OutputGuard;
 import dev.weir.contracts.cache.CachedValue;
 import dev.weir.contracts.cache.SharedCache;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportReader;

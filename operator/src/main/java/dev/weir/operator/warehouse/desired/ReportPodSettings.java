@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse.desired;
 
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.contracts.query.Teams;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.warehouse.Mail;
 import dev.weir.crds.warehouse.WarehouseSpec;

@@ -1,7 +1,7 @@
 package dev.weir.web.api.job;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.job.ExportFormat;
 import dev.weir.contracts.query.ParameterDeserializer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.weir.web.api.job;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.job.BackgroundExport;
+import dev.weir.contracts.job.ExportedFile;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.BackgroundExport;
-import dev.weir.contracts.query.ExportedFile;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobState;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.TeamToken;
 import dev.weir.contracts.component.MountedCredential;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.TeamToken;
 import dev.weir.web.AccessServices;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.server.http.Callers;

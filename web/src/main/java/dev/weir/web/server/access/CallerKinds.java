@@ -1,10 +1,10 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.ApiHeaders;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
-import dev.weir.contracts.query.Teams;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

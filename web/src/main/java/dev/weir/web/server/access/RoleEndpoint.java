@@ -1,6 +1,6 @@
 package dev.weir.web.server.access;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleRequest;

@@ -1,6 +1,6 @@
 package dev.weir.web.server.access;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.web.AdminServices;
 import dev.weir.web.server.http.Callers;

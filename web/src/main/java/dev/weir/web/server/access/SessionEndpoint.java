@@ -1,9 +1,9 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.UserAttributes;
 import dev.weir.contracts.component.WeirVersion;
 import dev.weir.contracts.error.ErrorBody;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.UserAttributes;
 import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.SessionRequest;
 import dev.weir.web.api.access.SessionResponse;

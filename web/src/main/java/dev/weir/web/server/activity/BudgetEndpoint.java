@@ -1,7 +1,7 @@
 package dev.weir.web.server.activity;
 
 import dev.weir.contracts.bill.BudgetUse;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.api.activity.BudgetRequest;
 import dev.weir.web.server.http.Callers;
 import dev.weir.web.usage.BudgetService;

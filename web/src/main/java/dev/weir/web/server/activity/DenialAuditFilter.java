@@ -1,7 +1,7 @@
 package dev.weir.web.server.activity;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.server.http.Callers;
 import jakarta.enterprise.inject.Instance;

@@ -1,6 +1,6 @@
 package dev.weir.web.server.catalog;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.DataServices;
 import dev.weir.web.api.catalog.CatalogResponse;
 import dev.weir.web.api.catalog.ColumnProfileResponse;

@@ -1,13 +1,13 @@
 package dev.weir.web.server.content;
 
 import dev.weir.content.dependency.DependencyWarnings;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.web.LibraryServices;
 import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.owner.OwnershipService;

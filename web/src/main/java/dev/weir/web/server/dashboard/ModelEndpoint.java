@@ -2,7 +2,7 @@ package dev.weir.web.server.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.dependency.DependencyWarnings;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.model.ModelResponse;

@@ -1,8 +1,8 @@
 package dev.weir.web.server.http;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /** Provides endpoints with the caller that the authentication filter stored in the request. */

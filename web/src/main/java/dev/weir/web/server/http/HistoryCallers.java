@@ -1,7 +1,7 @@
 package dev.weir.web.server.http;
 
 import dev.weir.content.dashboard.ChartDataRequest;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import org.jspecify.annotations.Nullable;

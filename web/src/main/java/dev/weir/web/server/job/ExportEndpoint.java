@@ -1,6 +1,6 @@
 package dev.weir.web.server.job;
 
-import dev.weir.contracts.query.ExportedFile;
+import dev.weir.contracts.job.ExportedFile;
 import dev.weir.web.api.job.ExportRequest;
 import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.background.ExportService;

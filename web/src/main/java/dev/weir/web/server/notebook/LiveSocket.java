@@ -1,8 +1,8 @@
 package dev.weir.web.server.notebook;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.collaboration.CollaborationService;
 import dev.weir.web.collaboration.CollaborationService.EditSession;

@@ -1,8 +1,8 @@
 package dev.weir.web.server.notebook;
 
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.LiveConfig;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
 import dev.weir.web.AccessServices;
 import dev.weir.web.live.LiveClient;
 import dev.weir.web.live.LiveConnectionLimiter;

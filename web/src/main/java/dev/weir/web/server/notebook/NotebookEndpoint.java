@@ -1,8 +1,8 @@
 package dev.weir.web.server.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CellProgress;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.job.CellProgress;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.notebook.CellRun;

@@ -1,6 +1,6 @@
 package dev.weir.web.server.openapi;
 
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import dev.weir.web.server.access.OidcEndpoint;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.weir.web.server.query;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.JsonParameters;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;

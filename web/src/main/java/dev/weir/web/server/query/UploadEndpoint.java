@@ -1,10 +1,10 @@
 package dev.weir.web.server.query;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.FilePreview;
-import dev.weir.contracts.query.FileUpload;
-import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.upload.FilePreview;
+import dev.weir.contracts.upload.FileUpload;
+import dev.weir.contracts.upload.FileUploads;
 import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;

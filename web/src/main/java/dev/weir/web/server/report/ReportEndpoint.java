@@ -1,6 +1,6 @@
 package dev.weir.web.server.report;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.api.report.ReportResponse;

@@ -2,12 +2,12 @@ package dev.weir.web.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Caller.Kind;
+import dev.weir.contracts.caller.Ids;
+import dev.weir.contracts.caller.Teams;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.ApiHeaders;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Caller.Kind;
-import dev.weir.contracts.query.Ids;
-import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.testing.TestingCallers;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.Warning;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.lineage.StatementUsage;

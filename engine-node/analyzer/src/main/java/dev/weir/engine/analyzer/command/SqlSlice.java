@@ -57,7 +57,7 @@ public record SqlSlice(
           "WHEN");
 
   /** Consumes the rest of the statement. */
-  static SqlSlice readToEnd(TokenCursor reader, String description) {
+  public static SqlSlice readToEnd(TokenCursor reader, String description) {
     SqlSlice slice = readUntil(reader, description, token -> false);
     reader.expectEnd();
     return slice;
@@ -68,7 +68,7 @@ public record SqlSlice(
    *
    * @param description describes the expected text, for the error that is raised if there is none
    */
-  static SqlSlice readUntil(TokenCursor reader, String description, Predicate<Token> stop) {
+  public static SqlSlice readUntil(TokenCursor reader, String description, Predicate<Token> stop) {
     int start = reader.peek().start();
     List<Parameter> parameters = new ArrayList<>();
     reader.skipUntil(
@@ -123,7 +123,7 @@ public record SqlSlice(
   }
 
   /** Replaces a range of the statement by spaces, which preserves the positions of errors. */
-  SqlSlice withBlanks(int start, int end) {
+  public SqlSlice withBlanks(int start, int end) {
     StringBuilder blanked = new StringBuilder(text);
     for (int i = start - offset; i < end - offset; i++) {
       blanked.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');

@@ -1,4 +1,4 @@
-/** Parsing of statements that are not queries: DDL, DML and SHOW. */
+/** The parsed statements that are not queries, and the properties and results of each. */
 @NullMarked
 package dev.weir.engine.analyzer.command;
 

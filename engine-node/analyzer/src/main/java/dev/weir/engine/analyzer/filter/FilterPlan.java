@@ -1,11 +1,11 @@
 package dev.weir.engine.analyzer.filter;
 
+import dev.weir.contracts.filter.FilterFinding;
+import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.contracts.filter.TableRoles;
 import dev.weir.contracts.meta.MacroNames;
-import dev.weir.contracts.query.FilterFinding;
-import dev.weir.contracts.query.FilterFinding.Topic;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.contracts.query.TableRoles;
 import dev.weir.engine.analyzer.filter.Expansion.Place;
 import dev.weir.engine.analyzer.filter.Expansion.Reference;
 import dev.weir.engine.analyzer.parse.ParsedStatement;

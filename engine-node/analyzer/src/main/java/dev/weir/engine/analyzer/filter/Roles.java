@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.filter;
 
-import dev.weir.contracts.query.FilterFinding.Topic;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.filter.FilterReach;
 import dev.weir.engine.analyzer.filter.Expansion.Place;
 import dev.weir.engine.analyzer.filter.Expansion.Reference;
 import dev.weir.engine.analyzer.filter.Expansion.Step;

@@ -2,7 +2,7 @@ package dev.weir.engine.analyzer.lineage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;

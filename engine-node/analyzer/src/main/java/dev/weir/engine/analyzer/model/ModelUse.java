@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.model;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.SqlModel;
+import dev.weir.contracts.model.SqlModel;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;

@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.storage.ObjectStore;
 
 /**

@@ -1,10 +1,11 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.parse.Similarity;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import java.util.ArrayList;

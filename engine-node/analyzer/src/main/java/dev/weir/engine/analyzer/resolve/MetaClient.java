@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
@@ -12,7 +13,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
-import dev.weir.contracts.query.Caller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collection;

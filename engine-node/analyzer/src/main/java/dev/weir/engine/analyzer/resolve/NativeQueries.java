@@ -1,11 +1,11 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.ConnectionPrivileges;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -12,8 +13,8 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveResponse;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.StatementParser;

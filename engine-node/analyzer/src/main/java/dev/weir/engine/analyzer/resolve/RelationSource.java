@@ -1,8 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ResolveResponse;
-import dev.weir.contracts.query.Caller;
 import java.util.Collection;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.engine.analyzer.metadata.ColumnTypeHistory;
+import dev.weir.engine.analyzer.metadata.SchemaDigests;
 import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.types.ColumnTypes;
 import java.nio.charset.StandardCharsets;

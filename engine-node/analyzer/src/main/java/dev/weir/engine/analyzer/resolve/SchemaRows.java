@@ -8,6 +8,8 @@ import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

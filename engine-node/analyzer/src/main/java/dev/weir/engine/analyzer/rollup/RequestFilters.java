@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.rollup;
 
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.engine.analyzer.filter.Expansion;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.resolve.RelationKey;

@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.rollup;
 
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.engine.analyzer.syntax.Expr;
 import java.time.DateTimeException;
 import java.time.Duration;

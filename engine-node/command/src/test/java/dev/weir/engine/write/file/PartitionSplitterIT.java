@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.TestingStatements;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.weir.engine.cache.file;
 
-import dev.weir.engine.execution.duckdb.DataFileLocator;
+import dev.weir.engine.execution.scan.DataFileLocator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

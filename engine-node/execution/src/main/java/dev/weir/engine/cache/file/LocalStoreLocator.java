@@ -2,9 +2,9 @@ package dev.weir.engine.cache.file;
 
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.engine.analyzer.resolve.ForeignLocations;
-import dev.weir.engine.execution.duckdb.DataFileLocator;
-import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
-import dev.weir.engine.execution.duckdb.FileStreamer;
+import dev.weir.engine.execution.scan.DataFileLocator;
+import dev.weir.engine.execution.scan.DataFileLocator.Lease;
+import dev.weir.engine.execution.scan.FileStreamer;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.storage.ObjectStore;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.cache.file.RangeRequest.Slice;
-import dev.weir.engine.execution.duckdb.FileStreamer;
+import dev.weir.engine.execution.scan.FileStreamer;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.weir.engine.cache.file;
 
-import dev.weir.engine.execution.duckdb.DataFileLocator;
-import dev.weir.engine.execution.duckdb.FileStreamer;
+import dev.weir.engine.execution.scan.DataFileLocator;
+import dev.weir.engine.execution.scan.FileStreamer;
 import dev.weir.engine.planner.FileRead;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.weir.engine.cache.file;
 
-import dev.weir.engine.execution.duckdb.FileStreamer;
+import dev.weir.engine.execution.scan.FileStreamer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,11 +2,11 @@ package dev.weir.engine.cache.warm;
 
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.DataFileLocator;
+import dev.weir.engine.execution.scan.DataFileLocator;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.storage.iceberg.Replication;

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * search to test a bit. Only nonzero words are stored, each after its index in the page. Immutable
  * once written.
  */
-final class BitmapFile {
+public final class BitmapFile {
   /** Shifts a position to the number of its page. */
   static final int PAGE_SHIFT = 18;
 
@@ -41,7 +41,7 @@ final class BitmapFile {
    *
    * @param positions supplies the set bits in ascending order
    */
-  static BitmapFile write(Path path, Consumer<LongConsumer> positions) throws IOException {
+  public static BitmapFile write(Path path, Consumer<LongConsumer> positions) throws IOException {
     BitmapFile file = new BitmapFile(path);
     try (OutputStream out = Files.newOutputStream(path)) {
       PageWriter writer = file.new PageWriter(out);

@@ -13,11 +13,11 @@ import java.util.Optional;
  * DuckDB's logical plan of a query before optimization, as JSON. It has the type of every
  * expression, and the casts that the binder added. Stateless.
  */
-final class BoundPlan {
-  static final String CAST = "OPERATOR_CAST";
+public final class BoundPlan {
+  public static final String CAST = "OPERATOR_CAST";
 
   /** A plan takes about a hundred times as many characters as its query. */
-  static final int QUERY_CHARACTERS_MAX = 50_000;
+  public static final int QUERY_CHARACTERS_MAX = 50_000;
 
   private static final int PLAN_CHARACTERS_MAX = 5_000_000;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +28,7 @@ final class BoundPlan {
    * Binds a query without running it. Returns empty if it does not bind, the type of a parameter is
    * open, or the plan is too large or cannot be serialized.
    */
-  static Optional<JsonNode> read(Connection connection, String sql) {
+  public static Optional<JsonNode> read(Connection connection, String sql) {
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT left(json_serialize_plan(?::VARCHAR, skip_null := true, skip_empty := true), ?)")) {
@@ -45,17 +45,17 @@ final class BoundPlan {
     }
   }
 
-  static boolean isCast(JsonNode node) {
+  public static boolean isCast(JsonNode node) {
     return node.path("type").asText().equals(CAST);
   }
 
   /** Returns the type that a cast converts, or that of its elements if it is a list. */
-  static JsonNode sourceOf(JsonNode cast) {
+  public static JsonNode sourceOf(JsonNode cast) {
     return elementOf(cast.path("arguments").path(0));
   }
 
   /** Like {@link #sourceOf}, for the type of the result. */
-  static JsonNode targetOf(JsonNode cast) {
+  public static JsonNode targetOf(JsonNode cast) {
     return elementOf(cast.path("return_type"));
   }
 

@@ -53,7 +53,7 @@ public final class DeleteBitmap {
   }
 
   /** Takes ownership of the file. The caller must {@link #release} the bitmap. */
-  static DeleteBitmap open(BitmapFile file) {
+  public static DeleteBitmap open(BitmapFile file) {
     DeleteBitmap bitmap = new DeleteBitmap(file);
     OPEN.put(bitmap.handle, bitmap);
     return bitmap;
@@ -91,7 +91,7 @@ public final class DeleteBitmap {
       }
     }
 
-    synchronized boolean isEmpty() {
+    public synchronized boolean isEmpty() {
       return pinned.isEmpty();
     }
 
@@ -104,15 +104,15 @@ public final class DeleteBitmap {
   }
 
   /** Adds a reference, unless the last reference has been released. */
-  boolean tryRetain() {
+  public boolean tryRetain() {
     return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
-  long bytes() {
+  public long bytes() {
     return file.bytes();
   }
 
-  void release() {
+  public void release() {
     if (references.decrementAndGet() == 0) {
       OPEN.remove(handle);
       synchronized (PAGES) {
@@ -139,7 +139,7 @@ public final class DeleteBitmap {
   }
 
   /** Returns whether a page could not be read, so that the bitmap must be created again. */
-  boolean isDamaged() {
+  public boolean isDamaged() {
     return damaged;
   }
 

@@ -25,13 +25,13 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBPreparedStatement;
 
 /**
- * The functions of DuckDB's C API that {@link StreamFunction} and {@link LiveRowFunction} need. The
+ * The functions of DuckDB's C API that {@code StreamFunction} and {@link LiveRowFunction} need. The
  * JDBC driver's library exports them, but its Java API for table functions copies every value and
  * lacks nested types. Each constant is the function {@code duckdb_<name>} of {@code duckdb.h}. Must
  * not be used before the driver has loaded its library.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Method handles are immutable.
-enum DuckCApi {
+public enum DuckCApi {
   BIND_ADD_RESULT_COLUMN(procedure(ADDRESS, ADDRESS, ADDRESS)),
   BIND_GET_PARAMETER(function(ADDRESS, ADDRESS, JAVA_LONG)),
   BIND_SET_BIND_DATA(procedure(ADDRESS, JAVA_LONG, ADDRESS)),
@@ -102,22 +102,22 @@ enum DuckCApi {
   }
 
   /** Calls a function that returns nothing. */
-  void run(Object... arguments) {
+  public void run(Object... arguments) {
     Object ignored = invoke(arguments);
   }
 
   /** Calls a function that returns an integer. */
-  long number(Object... arguments) {
+  public long number(Object... arguments) {
     return (Long) invoke(arguments);
   }
 
   /** Calls a function that returns a pointer. */
-  MemorySegment pointer(Object... arguments) {
+  public MemorySegment pointer(Object... arguments) {
     return (MemorySegment) invoke(arguments);
   }
 
   /** Calls a {@code destroy} function, which takes the address of the pointer. */
-  void destroy(MemorySegment object) {
+  public void destroy(MemorySegment object) {
     try (Arena memory = Arena.ofConfined()) {
       run(memory.allocateFrom(ADDRESS, object));
     }
@@ -134,7 +134,7 @@ enum DuckCApi {
   }
 
   /** Returns a function pointer to a static method of the class of {@code owner}. */
-  static MemorySegment callback(
+  public static MemorySegment callback(
       MethodHandles.Lookup owner, String name, FunctionDescriptor signature) {
     try {
       MethodHandle method = owner.findStatic(owner.lookupClass(), name, signature.toMethodType());
@@ -145,7 +145,7 @@ enum DuckCApi {
   }
 
   /** Returns the {@code duckdb_logical_type} of each column. The caller must destroy them. */
-  static List<MemorySegment> types(DuckDBConnection connection, String query, int columns)
+  public static List<MemorySegment> types(DuckDBConnection connection, String query, int columns)
       throws SQLException {
     try (DuckDBPreparedStatement statement = connection.prepare(query);
         DuckDBChunkedResult result = statement.query()) {
@@ -158,7 +158,7 @@ enum DuckCApi {
   }
 
   /** Returns the {@code duckdb_result} of a JDBC result. It is valid until the result is closed. */
-  static MemorySegment resultOf(DuckDBChunkedResult result) {
+  public static MemorySegment resultOf(DuckDBChunkedResult result) {
     return MemorySegment.ofBuffer(reference(result, "resultRef"))
         .reinterpret(resultLayout().byteSize());
   }
@@ -167,7 +167,7 @@ enum DuckCApi {
    * Registers a {@code duckdb_<kind>_function} with the connection's database. Only the driver can
    * convert its connection to a {@code duckdb_connection}.
    */
-  static void register(DuckDBConnection connection, String kind, MemorySegment function) {
+  public static void register(DuckDBConnection connection, String kind, MemorySegment function) {
     try {
       Method register =
           DuckDBBindings.class.getDeclaredMethod(

@@ -132,7 +132,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         "SET lock_configuration = true");
   }
 
-  ResourceBudget budget() {
+  public ResourceBudget budget() {
     return budget;
   }
 
@@ -146,7 +146,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   }
 
   /** Borrows a connection for use by one thread. Return it with {@link #release}. */
-  DuckDBConnection borrow() throws SQLException {
+  public DuckDBConnection borrow() throws SQLException {
     synchronized (idle) {
       DuckDBConnection connection = idle.pollFirst();
       if (connection != null) {
@@ -169,14 +169,14 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   }
 
   /** Runs a statement that returns no rows. */
-  static void execute(Connection connection, String sql) throws SQLException {
+  public static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
   }
 
   /** Runs a statement on a pooled connection, which is discarded if the statement fails. */
-  void runPooled(String sql) throws SQLException {
+  public void runPooled(String sql) throws SQLException {
     DuckDBConnection connection = borrow();
     boolean usable = false;
     try (Statement statement = connection.createStatement()) {
@@ -191,7 +191,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
    * Opens a connection outside the pool. Its results are materialized, so one statement may run
    * while the result of another is open. The caller must close it.
    */
-  DuckDBConnection connect() throws SQLException {
+  public DuckDBConnection connect() throws SQLException {
     DuckDBConnection connection =
         DriverManager.getConnection(url, properties).unwrap(DuckDBConnection.class);
     try (Statement statement = connection.createStatement()) {
@@ -206,7 +206,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
    * Marks a borrowed connection as parked: the borrower retains it but is not using it, so it is
    * excluded from {@link #borrowedCount}.
    */
-  void park(DuckDBConnection connection) {
+  public void park(DuckDBConnection connection) {
     synchronized (idle) {
       borrowed--;
       if (!closed) {
@@ -218,7 +218,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   }
 
   /** Marks a parked connection as in use again. */
-  void unpark(DuckDBConnection connection) {
+  public void unpark(DuckDBConnection connection) {
     synchronized (idle) {
       borrowed++;
       parked.remove(connection);
@@ -233,7 +233,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   }
 
   /** Returns a connection to the pool, or closes it if it is not usable. */
-  void release(DuckDBConnection connection, boolean usable) {
+  public void release(DuckDBConnection connection, boolean usable) {
     synchronized (idle) {
       borrowed--;
       if (usable && !closed && idle.size() < IDLE_MAX) {

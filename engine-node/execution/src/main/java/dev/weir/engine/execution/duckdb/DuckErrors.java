@@ -132,7 +132,7 @@ public final class DuckErrors {
   }
 
   /** Returns DuckDB's error for a failed allocation, in place of one that the driver has lost. */
-  static SQLException failedAllocation(SQLException lost) {
+  public static SQLException failedAllocation(SQLException lost) {
     return new SQLException(
         "{\"exception_type\":\"Out of Memory\",\"exception_message\":\"Allocation failure\"}",
         lost);

@@ -2,8 +2,8 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.function.FunctionLibrary;
-import dev.weir.engine.execution.function.JavaFunction;
-import dev.weir.engine.execution.function.JavaFunctions;
+import dev.weir.engine.dialect.function.JavaFunction;
+import dev.weir.engine.dialect.function.JavaFunctions;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import java.sql.SQLException;

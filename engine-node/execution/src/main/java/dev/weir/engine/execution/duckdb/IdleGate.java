@@ -12,7 +12,7 @@ public final class IdleGate {
   private long lastActiveNanos = System.nanoTime();
   private @Nullable Permit holder;
 
-  IdleGate() {}
+  public IdleGate() {}
 
   /** The permission to run one job. Operations of the thread that obtained it do not cancel it. */
   public final class Permit implements AutoCloseable {
@@ -55,12 +55,12 @@ public final class IdleGate {
     }
   }
 
-  synchronized void operationStarted() {
+  public synchronized void operationStarted() {
     running++;
     recordActivity();
   }
 
-  synchronized void operationFinished() {
+  public synchronized void operationFinished() {
     running--;
     recordActivity();
   }

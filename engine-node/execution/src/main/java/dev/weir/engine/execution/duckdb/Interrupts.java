@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * that is held while a statement is planned. The native methods only access atomic variables.
  * Without that lock, the caller must ensure that no thread closes the connection during a call.
  */
-final class Interrupts {
+public final class Interrupts {
   private static final Method INTERRUPT;
   private static final Method PROGRESS;
   private static final Field HANDLE;
@@ -38,12 +38,12 @@ final class Interrupts {
   private Interrupts() {}
 
   /** Interrupts the connection's statement, if any. */
-  static void interrupt(DuckDBConnection connection) {
+  public static void interrupt(DuckDBConnection connection) {
     var unused = call(INTERRUPT, connection);
   }
 
   /** Returns the progress of the connection's statement from 0 to 100, or -1 if unknown. */
-  static double percent(DuckDBConnection connection) {
+  public static double percent(DuckDBConnection connection) {
     return call(PROGRESS, connection) instanceof QueryProgress progress
         ? progress.getPercentage()
         : -1;

@@ -63,7 +63,7 @@ public final class LiveRowFunction {
    *
    * @param names the names that the columns have
    */
-  static String select(
+  public static String select(
       String columns, List<String> names, String from, String handle, String position) {
     String bitmap = unusedName("delete_bitmap", names);
     String row = unusedName("row_position", names);
@@ -75,7 +75,7 @@ public final class LiveRowFunction {
    * Returns the options of the {@code read_parquet} below {@link #select}. DuckDB assumes that a
    * fifth of the rows pass the filter, and would order joins as if the table were that small.
    */
-  static String scanOptions(long rows) {
+  public static String scanOptions(long rows) {
     return ", explicit_cardinality = " + 5 * rows;
   }
 
@@ -89,7 +89,7 @@ public final class LiveRowFunction {
   }
 
   /** Adds the function to the connection's database. */
-  static synchronized void register(DuckDBConnection connection) throws SQLException {
+  public static synchronized void register(DuckDBConnection connection) throws SQLException {
     if (callback == null) {
       callback =
           DuckCApi.callback(

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * limits as queries start and finish. A query that runs alone gets exactly its own limit, and
  * concurrent queries share the sum of their limits. Thread-safe.
  */
-final class ResourceBudget {
+public final class ResourceBudget {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceBudget.class);
 
   /**
@@ -40,7 +40,7 @@ final class ResourceBudget {
   private long spillBytes;
 
   /** A reservation of node memory and spill space for one operation, held until closed. */
-  final class Claim implements AutoCloseable {
+  public final class Claim implements AutoCloseable {
     private final ClusterDefinition cluster;
     private final MemoryWatch memory = MemoryGuard.watch();
 
@@ -52,7 +52,7 @@ final class ResourceBudget {
     }
 
     /** Returns the memory that the operation may use. */
-    long memoryBytes() {
+    public long memoryBytes() {
       long limit =
           cluster.hasMemoryBytes()
               ? Math.max(MEMORY_BYTES_MIN, cluster.getMemoryBytes())
@@ -61,7 +61,7 @@ final class ResourceBudget {
     }
 
     /** Returns whether the operation is limited to less than the node's memory. */
-    boolean limitsMemory() {
+    public boolean limitsMemory() {
       return memoryBytes() < node.memoryBytesMax();
     }
 
@@ -90,14 +90,14 @@ final class ResourceBudget {
    *
    * @param cluster null if only the node's limits apply
    */
-  Claim claim(@Nullable ClusterDefinition cluster) {
+  public Claim claim(@Nullable ClusterDefinition cluster) {
     return claim(null, cluster);
   }
 
   /**
    * Like {@link #claim(ClusterDefinition)}, for a statement that consists of several operations.
    */
-  synchronized Claim claim(@Nullable String queryId, @Nullable ClusterDefinition cluster) {
+  public synchronized Claim claim(@Nullable String queryId, @Nullable ClusterDefinition cluster) {
     Claim claim =
         new Claim(cluster == null ? ClusterDefinition.getDefaultInstance() : cluster, queryId);
     claims.add(claim);
@@ -110,7 +110,7 @@ final class ResourceBudget {
    * Returns a claim for one operation of a statement. If the statement has a claim, the operation
    * has the same limits and reserves nothing more.
    */
-  synchronized Claim claimWithin(String queryId) {
+  public synchronized Claim claimWithin(String queryId) {
     return claims.stream()
         .filter(claim -> queryId.equals(claim.queryId))
         .findAny()
@@ -136,7 +136,7 @@ final class ResourceBudget {
     return true;
   }
 
-  IdleGate idleGate() {
+  public IdleGate idleGate() {
     return idleGate;
   }
 
@@ -156,7 +156,7 @@ final class ResourceBudget {
   }
 
   /** Frees as much memory as the running operations permit, after an allocation has failed. */
-  void makeRoom() {
+  public void makeRoom() {
     if (!evictBuffers()) {
       releaseFreedMemory();
     }

@@ -20,7 +20,7 @@ public record RunProfile(JsonNode root) {
   /** The empty profile. */
   public static final RunProfile NONE = new RunProfile(JSON.missingNode());
 
-  static RunProfile parse(String json) {
+  public static RunProfile parse(String json) {
     try {
       return new RunProfile(JSON.readTree(json));
     } catch (JsonProcessingException e) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * ID is a variable of the connection. A default passes it as an argument instead, because a load
  * has no session. Stateless.
  */
-final class SequenceFunctions {
+public final class SequenceFunctions {
   private static final String MACROS =
       """
       CREATE MACRO nextval(name, weir_scope := NULL) AS
@@ -56,7 +56,7 @@ final class SequenceFunctions {
     DuckEngine.execute(connection, MACROS);
   }
 
-  static void setScope(Connection connection, String id) throws SQLException {
+  public static void setScope(Connection connection, String id) throws SQLException {
     DuckEngine.execute(connection, "SET VARIABLE weir_scope = " + SqlText.string(id));
   }
 

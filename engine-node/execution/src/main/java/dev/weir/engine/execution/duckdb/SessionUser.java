@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * Replaces DuckDB's {@link UserFunctions}, which always return "duckdb", with macros that read a
  * variable of the connection. They fail on a connection that has no user. Stateless.
  */
-final class SessionUser {
+public final class SessionUser {
   /** DuckDB folds this CASE to a constant, but would not fold the equivalent COALESCE. */
   private static final String MACRO =
       "CREATE MACRO %s() AS CASE WHEN getvariable('weir_user') IS NULL"
@@ -24,11 +24,11 @@ final class SessionUser {
     }
   }
 
-  static void set(Connection connection, String user) throws SQLException {
+  public static void set(Connection connection, String user) throws SQLException {
     DuckEngine.execute(connection, "SET VARIABLE weir_user = " + SqlText.string(user));
   }
 
-  static void reset(Connection connection) throws SQLException {
+  public static void reset(Connection connection) throws SQLException {
     DuckEngine.execute(connection, "RESET VARIABLE weir_user");
   }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
  * same names read a variable of the connection, and are on its search path only for a statement of
  * a transaction. Stateless.
  */
-final class TransactionTime {
+public final class TransactionTime {
   private static final String SCHEMA = "memory.weir_transaction";
 
   /** The result type by function. Keywords such as {@code current_timestamp} call these too. */
@@ -28,7 +28,7 @@ final class TransactionTime {
 
   private TransactionTime() {}
 
-  static boolean replaces(String function) {
+  public static boolean replaces(String function) {
     return FUNCTIONS.containsKey(function);
   }
 
@@ -42,7 +42,7 @@ final class TransactionTime {
     DuckEngine.execute(connection, sql.toString());
   }
 
-  static void set(Connection connection, Instant start) throws SQLException {
+  public static void set(Connection connection, Instant start) throws SQLException {
     DuckEngine.execute(connection, "SET VARIABLE weir_now = TIMESTAMPTZ '" + start + "'");
     DuckEngine.execute(
         connection,
@@ -51,7 +51,7 @@ final class TransactionTime {
             + "'");
   }
 
-  static void reset(Connection connection) throws SQLException {
+  public static void reset(Connection connection) throws SQLException {
     DuckEngine.execute(
         connection,
         "SET search_path = replace(current_setting('search_path'), '," + SCHEMA + "', '')");

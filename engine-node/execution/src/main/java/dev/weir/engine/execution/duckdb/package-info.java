@@ -1,7 +1,4 @@
-/**
- * The embedded DuckDB instance, its connections, and the views through which a statement reads
- * tables.
- */
+/** The embedded DuckDB instance: its connections, resources, functions and errors. */
 @NullMarked
 package dev.weir.engine.execution.duckdb;
 

@@ -1,10 +1,10 @@
 package dev.weir.engine.execution.explain;
 
-import dev.weir.engine.execution.duckdb.DataFileLocator;
-import dev.weir.engine.execution.duckdb.FileFooter;
-import dev.weir.engine.execution.duckdb.FileFooter.RowGroup;
-import dev.weir.engine.execution.duckdb.FooterCache;
 import dev.weir.engine.execution.duckdb.RunProfile;
+import dev.weir.engine.execution.scan.DataFileLocator;
+import dev.weir.engine.execution.scan.FileFooter;
+import dev.weir.engine.execution.scan.FileFooter.RowGroup;
+import dev.weir.engine.execution.scan.FooterCache;
 import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.planner.StreamedScan;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.weir.engine.execution.explain;
 
 import dev.weir.engine.analyzer.rollup.RollupShape;
-import dev.weir.engine.execution.duckdb.HotDatabase;
-import dev.weir.engine.execution.duckdb.StreamedTable;
+import dev.weir.engine.execution.hot.HotDatabase;
+import dev.weir.engine.execution.scan.StreamedTable;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.weir.engine.execution.explain;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.DataFileLocator;
+import dev.weir.engine.execution.scan.DataFileLocator;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.files.BundledResources;
-import dev.weir.contracts.query.FilterReach;
-import dev.weir.contracts.query.TableFilter;
-import dev.weir.engine.analyzer.postgres.PostgresRewriter;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
+import dev.weir.engine.dialect.query.PostgresRewriter;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.weir.engine.analyzer.rollup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.files.BundledResources;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;

@@ -4,7 +4,7 @@ import static dev.weir.engine.cache.file.TestingFiles.reads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
+import dev.weir.engine.execution.scan.DataFileLocator.Lease;
 import dev.weir.storage.TestingDisk;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static dev.weir.engine.cache.file.TestingTableFile.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
+import dev.weir.engine.execution.scan.DataFileLocator.Lease;
 import dev.weir.engine.planner.FileRead;
 import java.nio.file.Path;
 import java.time.Instant;

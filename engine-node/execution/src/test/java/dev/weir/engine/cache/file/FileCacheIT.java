@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
 import dev.weir.engine.execution.duckdb.SharedDisk;
+import dev.weir.engine.execution.scan.DataFileLocator.Lease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.weir.engine.cache.file;
 
-import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
+import dev.weir.engine.execution.scan.DataFileLocator.Lease;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.NeededRows;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.weir.engine.federation.bucket;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.resolve.BucketConnections;
 import dev.weir.engine.analyzer.resolve.ConnectionAccess;
 import dev.weir.engine.analyzer.resolve.RelationSource;

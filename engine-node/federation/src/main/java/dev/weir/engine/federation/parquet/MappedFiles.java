@@ -1,7 +1,7 @@
 package dev.weir.engine.federation.parquet;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
+import dev.weir.engine.analyzer.metadata.SingleFlightLoader;
 import dev.weir.storage.ObjectChangedException;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;

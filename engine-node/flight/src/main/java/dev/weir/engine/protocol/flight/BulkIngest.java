@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.resolve.Spellings;
 import dev.weir.engine.load.upload.CopyStatement;
 import java.util.HashMap;

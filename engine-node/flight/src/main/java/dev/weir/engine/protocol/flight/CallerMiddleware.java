@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Authenticator;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
-import dev.weir.contracts.query.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;

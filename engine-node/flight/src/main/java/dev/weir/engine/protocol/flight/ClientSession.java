@@ -1,8 +1,8 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

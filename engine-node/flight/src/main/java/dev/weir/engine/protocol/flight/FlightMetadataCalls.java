@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.flight;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.files.UncheckedIo;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.types.ArrowTypeMapping;

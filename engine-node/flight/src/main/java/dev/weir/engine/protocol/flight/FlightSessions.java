@@ -2,9 +2,9 @@ package dev.weir.engine.protocol.flight;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.driver.DriverTransaction;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import java.time.Duration;

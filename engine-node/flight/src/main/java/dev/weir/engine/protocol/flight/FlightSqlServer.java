@@ -1,8 +1,8 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.gateway.EngineGateway;

@@ -1,10 +1,10 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.SqlTypeNames;

@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.flight;
 
 import com.google.protobuf.ByteString;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import org.apache.arrow.flight.Criteria;
 import org.apache.arrow.flight.FlightDescriptor;
 import org.apache.arrow.flight.FlightInfo;

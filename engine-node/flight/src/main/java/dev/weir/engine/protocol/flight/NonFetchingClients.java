@@ -2,7 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.util.List;
 
 /** Lists the objects visible to a caller, for Flight SQL metadata calls. Thread-safe. */

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.engine.protocol.driver.DriverTransaction;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import java.util.ArrayList;

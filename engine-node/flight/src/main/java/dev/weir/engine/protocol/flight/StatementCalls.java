@@ -1,10 +1,10 @@
 package dev.weir.engine.protocol.flight;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -13,9 +13,9 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.contracts.tracing.Tracing;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
 import dev.weir.engine.protocol.driver.FirstValue;

@@ -2,7 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.weir.contracts.config.FlightConfig;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingNode;

@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
@@ -12,8 +12,8 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.LocalQuery;
 import dev.weir.engine.result.ArrowDrain;

@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.load.upload.UploadDirectory;
 import java.nio.file.Files;

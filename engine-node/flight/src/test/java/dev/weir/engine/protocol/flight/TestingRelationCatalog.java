@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import dev.weir.contracts.engine.v1.TableVersion;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.command.write.WriteTask;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.commit.CommitLoop;
 import dev.weir.engine.write.commit.CommitPriority;

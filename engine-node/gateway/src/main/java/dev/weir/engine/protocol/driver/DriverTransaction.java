@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.driver;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.driver;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.gateway.EngineGateway;

@@ -1,14 +1,14 @@
 package dev.weir.engine.protocol.grpc;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
-import dev.weir.contracts.query.FileUpload;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.query.v1.ChannelRequest;
 import dev.weir.contracts.query.v1.LoadPart;
 import dev.weir.contracts.query.v1.RowStreamDocument;
 import dev.weir.contracts.query.v1.RowStreamServiceGrpc;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.contracts.upload.FileUpload;
 import io.grpc.stub.StreamObserver;
 
 /** Serves the streaming API to web servers. It shares the draining of the query service. */

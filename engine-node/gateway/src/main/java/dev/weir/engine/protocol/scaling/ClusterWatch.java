@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.scaling;
 
-import dev.weir.engine.gateway.Cluster;
+import dev.weir.engine.task.Cluster;
 import dev.weir.engine.task.DemandSnapshot;
 import java.time.Duration;
 import java.util.Collection;

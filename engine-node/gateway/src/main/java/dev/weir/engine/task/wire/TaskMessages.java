@@ -1,5 +1,7 @@
 package dev.weir.engine.task.wire;
 
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.CallerMessages;
 import dev.weir.contracts.engine.v1.CodedWarning;
 import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Filter;
@@ -12,13 +14,11 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.Warning;
 import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.CallerMessages;
-import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.CallerMessage;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.session.QueryContext;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.testing.TestingEngine;
@@ -208,10 +208,10 @@ class ExplainIT {
         TestingEngine.request("SELECT * FROM pruned")
             .withFilters(
                 List.of(
-                    new dev.weir.contracts.query.TableFilter(
+                    new dev.weir.contracts.filter.TableFilter(
                         "pruned",
                         "x",
-                        dev.weir.contracts.query.TableFilter.Operator.LT,
+                        dev.weir.contracts.filter.TableFilter.Operator.LT,
                         List.of(4L))));
     assertThat(node.run(filtered).status().stats().filesRead()).isEqualTo(1);
   }

@@ -2,15 +2,15 @@ package dev.weir.engine.task.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.filter.FilterReach;
+import dev.weir.contracts.filter.TableFilter;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.Resolution;

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.security.SecureRandom;

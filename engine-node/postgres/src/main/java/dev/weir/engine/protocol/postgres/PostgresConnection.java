@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.protocol.postgres.session.MessageHandler;

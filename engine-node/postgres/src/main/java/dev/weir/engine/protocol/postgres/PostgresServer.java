@@ -1,11 +1,11 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.component.ReloadingKeys;
 import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Origin;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.UploadDirectory;

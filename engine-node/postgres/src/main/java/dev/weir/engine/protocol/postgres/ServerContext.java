@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.caller.Authenticator;
 import dev.weir.contracts.config.PostgresConfig;
-import dev.weir.contracts.query.Authenticator;
 import dev.weir.engine.protocol.postgres.session.SessionServices;
 import dev.weir.engine.protocol.postgres.wire.MemoryBudget;
 import io.netty.handler.ssl.SslContext;

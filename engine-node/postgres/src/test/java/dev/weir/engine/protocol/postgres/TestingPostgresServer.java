@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingCallers;
 import dev.weir.engine.protocol.postgres.session.StatementExecutor;
 import dev.weir.engine.testing.TestingNode;

@@ -2,7 +2,7 @@ package dev.weir.engine.stream.bucket;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.upload.FileOption;
 import dev.weir.engine.load.BucketObjects;
 import dev.weir.engine.load.LoadOptions;
 import dev.weir.engine.stream.source.BucketSettings;

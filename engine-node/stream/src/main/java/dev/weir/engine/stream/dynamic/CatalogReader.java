@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -13,8 +14,7 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
-import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.write.table.TableAccess;
 import java.util.Collection;
 import java.util.HashMap;

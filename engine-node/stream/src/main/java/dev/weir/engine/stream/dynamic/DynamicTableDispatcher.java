@@ -1,15 +1,15 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
-import dev.weir.engine.command.DynamicTableHandler;
+import dev.weir.engine.command.ddl.DynamicTableHandler;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;

@@ -1,15 +1,15 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
-import dev.weir.engine.command.DdlFormatter;
+import dev.weir.engine.command.ddl.DdlFormatter;
 import dev.weir.engine.write.table.IntervalText;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.SqlText;

@@ -1,9 +1,9 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
-import dev.weir.contracts.query.Caller;
-import dev.weir.engine.command.DynamicTableHandler;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.ddl.DynamicTableHandler;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.lease.LeasedWork;
 import dev.weir.engine.stream.meta.MetaRecords;

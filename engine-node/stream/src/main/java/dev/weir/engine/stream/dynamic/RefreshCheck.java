@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
@@ -7,7 +8,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.v1.ChangedObject;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.refresh.RefreshTask;

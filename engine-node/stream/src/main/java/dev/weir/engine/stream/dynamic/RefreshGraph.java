@@ -2,10 +2,10 @@ package dev.weir.engine.stream.dynamic;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.refresh.RefreshQuery;

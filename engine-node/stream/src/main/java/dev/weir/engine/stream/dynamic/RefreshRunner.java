@@ -15,7 +15,7 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
-import dev.weir.engine.command.ScheduledWrites;
+import dev.weir.engine.command.write.ScheduledWrites;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.stream.dynamic.RefreshGraph.Node;
 import dev.weir.engine.write.file.RowPolicyCheck;

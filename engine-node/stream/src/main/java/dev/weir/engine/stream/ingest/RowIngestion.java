@@ -1,10 +1,10 @@
 package dev.weir.engine.stream.ingest;
 
 import dev.weir.contracts.bill.WorkMeter;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.ClusterAccess;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.rows.ChannelStatus;

@@ -1,11 +1,11 @@
 package dev.weir.engine.stream.maintenance;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.command.CompactionTier;
 import dev.weir.engine.analyzer.command.MaintenanceCommand;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.sql.SqlText;

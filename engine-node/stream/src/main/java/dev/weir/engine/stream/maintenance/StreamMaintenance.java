@@ -1,10 +1,10 @@
 package dev.weir.engine.stream.maintenance;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaServiceCalls;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Action;
 import dev.weir.contracts.task.PeriodicTask;
-import dev.weir.engine.command.WriteServices;
+import dev.weir.engine.command.write.WriteServices;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.table.CatalogProvider;

@@ -2,7 +2,7 @@ package dev.weir.engine.stream.postgres;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
 import dev.weir.engine.federation.PostgresReplicationSession;
 import dev.weir.engine.stream.postgres.ColumnMapping.Wanted;
 import dev.weir.engine.stream.postgres.ReplicaLayout.Target;

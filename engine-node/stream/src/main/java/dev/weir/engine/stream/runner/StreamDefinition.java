@@ -1,8 +1,8 @@
 package dev.weir.engine.stream.runner;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.stream.source.StreamErrors.Remedy;
 import dev.weir.engine.stream.source.StreamSettings;

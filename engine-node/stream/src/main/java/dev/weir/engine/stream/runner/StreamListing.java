@@ -1,7 +1,7 @@
 package dev.weir.engine.stream.runner;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.caller.Ids;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.stream.source.SourceProgress;

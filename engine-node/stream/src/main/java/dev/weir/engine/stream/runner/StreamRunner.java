@@ -1,8 +1,8 @@
 package dev.weir.engine.stream.runner;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.command.BackgroundTransactions;

@@ -2,7 +2,7 @@ package dev.weir.engine.stream.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.testing.TestingCallers;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.trino.TrinoProperties;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -2,14 +2,14 @@ package dev.weir.engine.load.upload;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.FilePreview;
-import dev.weir.contracts.query.FileUpload;
-import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.upload.FilePreview;
+import dev.weir.contracts.upload.FileUpload;
+import dev.weir.contracts.upload.FileUploads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.weir.engine.load.upload;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import java.nio.file.Path;
 
 /**

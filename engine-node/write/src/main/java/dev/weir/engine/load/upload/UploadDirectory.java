@@ -1,9 +1,9 @@
 package dev.weir.engine.load.upload;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileSelection;
-import dev.weir.contracts.query.Caller;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

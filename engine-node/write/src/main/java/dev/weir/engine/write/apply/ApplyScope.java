@@ -1,10 +1,10 @@
 package dev.weir.engine.write.apply;
 
-import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.KeyLookup;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.RowLocator;
 import dev.weir.engine.write.file.WriteScope;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write.apply;
 
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
 import dev.weir.engine.write.commit.TombstoneHistory;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.FileChanges;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write.apply;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.engine.write.segment.SegmentRef;
 import java.util.List;
 import java.util.Map;

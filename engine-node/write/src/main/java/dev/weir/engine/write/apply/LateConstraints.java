@@ -1,7 +1,7 @@
 package dev.weir.engine.write.apply;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.StoredRows;
 import dev.weir.engine.write.segment.Operation;

@@ -2,7 +2,7 @@ package dev.weir.engine.write.commit;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
 import dev.weir.types.ColumnTypes;
 import java.util.Map;
 import org.apache.iceberg.DataFile;

@@ -3,7 +3,7 @@ package dev.weir.engine.write.commit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
+import dev.weir.engine.analyzer.metadata.ColumnTypeHistory;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.storage.iceberg.LoadHistory;
 import dev.weir.storage.iceberg.RowExpiration;

@@ -2,15 +2,15 @@ package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.file.ConstraintCheck;
-import dev.weir.engine.write.file.DuplicateKey;
 import dev.weir.engine.write.file.KeyCheck;
 import dev.weir.engine.write.file.LiveFile;
-import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteScope;
+import dev.weir.engine.write.source.DuplicateKey;
+import dev.weir.engine.write.staging.StagedWork;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.ConstraintDefinitions;
 import dev.weir.engine.write.table.DynamicTableGuard;

@@ -1,9 +1,9 @@
 package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnTypeHistory;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.RowState;
 import dev.weir.engine.write.commit.VerifiedCommits;

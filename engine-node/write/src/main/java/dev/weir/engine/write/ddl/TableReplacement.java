@@ -9,7 +9,7 @@ import dev.weir.engine.write.commit.CommitLoop;
 import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteResult;
-import dev.weir.engine.write.file.WriteSource;
+import dev.weir.engine.write.source.WriteSource;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.Isolation;

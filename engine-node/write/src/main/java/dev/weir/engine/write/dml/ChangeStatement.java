@@ -7,7 +7,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.engine.write.file.DuplicateKey;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;

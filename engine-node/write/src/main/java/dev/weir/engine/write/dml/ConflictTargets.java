@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.write.file.RowReplacement;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.TableConstraint;

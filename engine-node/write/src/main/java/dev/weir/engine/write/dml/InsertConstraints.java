@@ -1,7 +1,7 @@
 package dev.weir.engine.write.dml;
 
 import dev.weir.engine.analyzer.command.InsertTarget;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;

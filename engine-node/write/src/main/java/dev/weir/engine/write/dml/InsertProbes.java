@@ -2,14 +2,14 @@ package dev.weir.engine.write.dml;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.KeyRange;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.RowLocator;
-import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
-import dev.weir.engine.write.file.WriteEnginePool;
 import dev.weir.engine.write.file.WriteScope;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
+import dev.weir.engine.write.staging.StagedWork;
+import dev.weir.engine.write.staging.WriteEnginePool;
 import dev.weir.engine.write.table.CounterState;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IdentityCounters;

@@ -13,7 +13,7 @@ import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.file.DuplicateKey;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;

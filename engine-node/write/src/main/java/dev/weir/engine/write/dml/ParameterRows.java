@@ -1,11 +1,11 @@
 package dev.weir.engine.write.dml;
 
+import dev.weir.engine.analyzer.check.ComparedValues;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.ValuesList;
-import dev.weir.engine.analyzer.resolve.ComparedValues;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.util.List;

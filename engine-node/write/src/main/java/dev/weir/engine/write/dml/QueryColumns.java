@@ -6,7 +6,7 @@ import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
-import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.Map;

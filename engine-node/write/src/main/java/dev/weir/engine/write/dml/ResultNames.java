@@ -1,8 +1,8 @@
 package dev.weir.engine.write.dml;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.ParameterBinding;
-import dev.weir.engine.execution.duckdb.ParameterTypes;
+import dev.weir.engine.execution.parameter.ParameterBinding;
+import dev.weir.engine.execution.parameter.ParameterTypes;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;

@@ -10,17 +10,17 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
-import dev.weir.engine.execution.duckdb.ArrowExecution;
-import dev.weir.engine.execution.duckdb.DuckSession;
-import dev.weir.engine.execution.duckdb.MaskConstants;
-import dev.weir.engine.execution.duckdb.PolicyTime;
-import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.execution.statement.ArrowExecution;
+import dev.weir.engine.execution.statement.DuckSession;
+import dev.weir.engine.execution.statement.MaskConstants;
+import dev.weir.engine.execution.statement.PolicyTime;
+import dev.weir.engine.execution.statement.SessionDescription;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
-import dev.weir.engine.write.file.CancellableSqlRunner;
-import dev.weir.engine.write.file.HiddenValues;
 import dev.weir.engine.write.file.StoredFiles;
+import dev.weir.engine.write.source.HiddenValues;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.SqlText;
@@ -111,7 +111,7 @@ public final class ReturningQuery {
   /**
    * Reports the result for the changed rows.
    *
-   * @param rows see {@link dev.weir.engine.write.file.ChangedRows}; null if there are none
+   * @param rows see {@link dev.weir.engine.write.source.ChangedRows}; null if there are none
    */
   public void report(@Nullable Path rows, Progress progress) throws InterruptedException {
     ComposedSql text = text();

@@ -2,7 +2,7 @@ package dev.weir.engine.write.dml;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.write.file.DuplicateKey;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.Isolation;
 import java.util.List;
 import org.apache.iceberg.Table;

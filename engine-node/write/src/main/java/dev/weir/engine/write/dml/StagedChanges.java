@@ -1,9 +1,8 @@
 package dev.weir.engine.write.dml;
 
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
-import dev.weir.engine.execution.duckdb.FileRows;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
+import dev.weir.engine.execution.scan.FileRows;
 import dev.weir.engine.write.file.DataFileWriter;
-import dev.weir.engine.write.file.DuplicateKey;
 import dev.weir.engine.write.file.KeyCheck;
 import dev.weir.engine.write.file.KeyRange;
 import dev.weir.engine.write.file.LiveFile;
@@ -13,6 +12,7 @@ import dev.weir.engine.write.file.StoredFiles;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteScope;
 import dev.weir.engine.write.file.WrittenFile;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;

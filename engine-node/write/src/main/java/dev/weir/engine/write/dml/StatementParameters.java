@@ -9,7 +9,7 @@ import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.ExportCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.TableCommand;
-import dev.weir.engine.execution.duckdb.ParameterTypes;
+import dev.weir.engine.execution.parameter.ParameterTypes;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.sql.TableConstraint;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.engine.write.file.FileStatistics.Statistics;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.NestedFieldPaths;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;

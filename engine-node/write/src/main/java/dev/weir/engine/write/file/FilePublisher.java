@@ -1,5 +1,6 @@
 package dev.weir.engine.write.file;
 
+import dev.weir.engine.write.staging.StagedWork;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.storage.ObjectKeys;

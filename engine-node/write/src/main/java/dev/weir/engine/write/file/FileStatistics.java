@@ -1,6 +1,6 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.execution.duckdb.PrintedValue;
+import dev.weir.engine.execution.scan.PrintedValue;
 import dev.weir.engine.write.table.NestedFieldPaths;
 import dev.weir.types.SqlType;
 import dev.weir.types.SqlType.Family;

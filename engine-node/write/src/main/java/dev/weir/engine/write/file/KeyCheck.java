@@ -2,6 +2,8 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.write.source.DuplicateKey;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.sql.ResultSet;

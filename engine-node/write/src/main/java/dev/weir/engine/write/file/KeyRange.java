@@ -1,6 +1,6 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.execution.duckdb.PrintedValue;
+import dev.weir.engine.execution.scan.PrintedValue;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.sql.ResultSet;

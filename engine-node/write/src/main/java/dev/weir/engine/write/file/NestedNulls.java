@@ -1,5 +1,6 @@
 package dev.weir.engine.write.file;
 
+import dev.weir.engine.write.staging.CancellableSqlRunner;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,8 +2,10 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.PrintedValue;
+import dev.weir.engine.execution.scan.PrintedValue;
 import dev.weir.engine.write.file.FileStatistics.Statistics;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
+import dev.weir.engine.write.staging.WriteEnginePool;
 import dev.weir.engine.write.table.PartitionSql;
 import dev.weir.engine.write.table.TableLayout;
 import java.io.IOException;

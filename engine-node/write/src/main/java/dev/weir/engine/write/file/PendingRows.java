@@ -1,5 +1,6 @@
 package dev.weir.engine.write.file;
 
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableLayout;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.execution.duckdb.FileRows;
+import dev.weir.engine.execution.scan.FileRows;
+import dev.weir.engine.write.source.DuplicateKey;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import dev.weir.types.SqlTypeNames;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.execution.duckdb.FileRows;
+import dev.weir.engine.execution.scan.FileRows;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
 import java.util.ArrayList;

@@ -5,6 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.LoadRecord;
+import dev.weir.engine.write.source.WriteSource;
+import dev.weir.engine.write.staging.StagedWork;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableLayout;

@@ -2,6 +2,12 @@ package dev.weir.engine.write.file;
 
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.source.ChangedRows;
+import dev.weir.engine.write.source.HiddenValues;
+import dev.weir.engine.write.source.WriteSource;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
+import dev.weir.engine.write.staging.StagedWork;
+import dev.weir.engine.write.staging.WriteEnginePool;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import java.io.IOException;

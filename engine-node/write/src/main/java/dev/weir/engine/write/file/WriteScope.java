@@ -1,7 +1,10 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.execution.duckdb.DeletedRows;
+import dev.weir.engine.execution.scan.DeletedRows;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.staging.CancellableSqlRunner;
+import dev.weir.engine.write.staging.StagedWork;
+import dev.weir.engine.write.staging.WriteEnginePool;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.sql.SqlText;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.weir.engine.write.maintenance;
 
 import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.Scopes;
-import dev.weir.engine.write.file.StagedWork;
-import dev.weir.engine.write.file.StagingArea;
+import dev.weir.engine.write.staging.StagedWork;
+import dev.weir.engine.write.staging.StagingArea;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.weir.engine.write.maintenance;
 
 import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.session.QueryContext;

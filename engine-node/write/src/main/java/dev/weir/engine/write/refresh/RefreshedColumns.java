@@ -2,7 +2,7 @@ package dev.weir.engine.write.refresh;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
+import dev.weir.engine.analyzer.metadata.ColumnTypeHistory;
 import dev.weir.engine.write.table.TableDefinition;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;

@@ -2,9 +2,9 @@ package dev.weir.engine.write.segment;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.postgres.IntervalLiteral;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
+import dev.weir.engine.dialect.literal.IntervalLiteral;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.InvalidValueException;

@@ -2,8 +2,8 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.StoredConstraints;
-import dev.weir.engine.analyzer.resolve.StringComparisons;
+import dev.weir.engine.analyzer.check.StringComparisons;
+import dev.weir.engine.analyzer.metadata.StoredConstraints;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.execution.duckdb.DuckErrors;

@@ -1,7 +1,7 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.hash.Sha256;
-import dev.weir.contracts.query.Caller;
 import dev.weir.sql.SequenceOptions;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
 import dev.weir.sql.Identity;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.types.Types;

@@ -2,7 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.PrintedValue;
+import dev.weir.engine.execution.scan.PrintedValue;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -139,7 +139,7 @@ public final class PartitionSql {
 
   /**
    * Returns an expression for the partition field's source value, in the format that {@link
-   * dev.weir.engine.execution.duckdb.PrintedValue} parses.
+   * dev.weir.engine.execution.scan.PrintedValue} parses.
    */
   public static String printed(TableLayout layout, PartitionField field) {
     return PrintedValue.sql(layout.schema().findType(field.sourceId()), column(layout, field));

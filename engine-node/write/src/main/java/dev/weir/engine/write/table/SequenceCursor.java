@@ -1,7 +1,7 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.function.FunctionException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.sql.SequenceOptions;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
@@ -15,7 +16,6 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.resolve.Spellings;
 import dev.weir.engine.analyzer.resolve.TemporaryNames;

@@ -2,9 +2,9 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.metadata.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.DistinctColumns;
-import dev.weir.engine.execution.duckdb.FieldMapping;
+import dev.weir.engine.execution.scan.FieldMapping;
 import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ColumnTypes;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
+import dev.weir.engine.write.staging.StagedWork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.engine.execution.duckdb.ParameterBinding;
-import dev.weir.engine.execution.duckdb.ParameterTypes;
+import dev.weir.engine.execution.parameter.ParameterBinding;
+import dev.weir.engine.execution.parameter.ParameterTypes;
 import dev.weir.engine.protocol.postgres.session.PgDescription;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.result.ArrowDrain;

@@ -1,12 +1,12 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.engine.analyzer.postgres.PostgresRewriter;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.TreeEditor;
+import dev.weir.engine.dialect.query.PostgresRewriter;
 import java.util.List;
 import java.util.Set;
 

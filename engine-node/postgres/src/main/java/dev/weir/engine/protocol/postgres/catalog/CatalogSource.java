@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.NameFilter;
@@ -11,13 +12,12 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.engine.analyzer.parse.EnumTypes;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.RelationName;
-import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.analyzer.resolve.SchemaRows;
 import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;

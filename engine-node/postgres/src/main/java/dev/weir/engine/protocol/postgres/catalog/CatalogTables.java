@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.engine.analyzer.parse.SequenceReference;
-import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.sql.Identity;

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.types.PgType;
 import dev.weir.types.SizedType;

@@ -4,7 +4,7 @@ import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.SqlDialect;
-import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TranslatedSql;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import dev.weir.engine.protocol.postgres.wire.PgException;

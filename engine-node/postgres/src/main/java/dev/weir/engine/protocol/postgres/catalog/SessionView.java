@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SequenceReference;
 import dev.weir.engine.analyzer.resolve.RelationName;

@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.command.Descriptor;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.protocol.postgres.session.PgDescription;

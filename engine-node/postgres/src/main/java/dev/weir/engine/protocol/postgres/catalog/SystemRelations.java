@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.metadata.RelationShape;
 import dev.weir.engine.analyzer.resolve.RelationName;
-import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;

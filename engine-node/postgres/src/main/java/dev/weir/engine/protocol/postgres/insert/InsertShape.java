@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.postgres.insert;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.SqlDialect;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
 import dev.weir.engine.protocol.postgres.session.TypeUses.TypeUse;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;

@@ -1,16 +1,16 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.script.SqlScript;
-import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
-import dev.weir.engine.analyzer.postgres.LockingClause;
+import dev.weir.engine.analyzer.command.parse.CommandParser;
+import dev.weir.engine.dialect.LockingClause;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.protocol.driver.FirstValue;
 import dev.weir.engine.protocol.postgres.type.PgColumn;

@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.PreparedSyntax;

@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.engine.analyzer.command.PreparedParser;
 import dev.weir.engine.analyzer.command.PreparedSyntax;
+import dev.weir.engine.analyzer.command.parse.PreparedParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.Token;

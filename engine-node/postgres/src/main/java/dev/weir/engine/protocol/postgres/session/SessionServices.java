@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.caller.Caller;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import dev.weir.engine.protocol.postgres.copy.CopyStager;
 import java.util.concurrent.Executor;

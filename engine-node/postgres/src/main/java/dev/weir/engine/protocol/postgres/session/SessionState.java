@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;

@@ -3,11 +3,11 @@ package dev.weir.engine.protocol.postgres.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.PostgresConfig;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.testing.TestingCallers;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.metadata.IcebergMetadataCache;
 import dev.weir.engine.protocol.postgres.TestingPostgresServer;
 import dev.weir.engine.testing.TestingNode;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;

@@ -1,5 +1,0 @@
-/** The hot tier: frequently read columns, cached locally in DuckDB's native format. */
-@NullMarked
-package dev.weir.engine.cache.hot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds, maintains and evicts rollups: cached partial aggregates of a table's data files. */
-@NullMarked
-package dev.weir.engine.cache.rollup;
-
-import org.jspecify.annotations.NullMarked;

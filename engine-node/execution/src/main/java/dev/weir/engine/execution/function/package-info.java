@@ -1,5 +1,0 @@
-/** Implements the parts of PostgreSQL's functions that DuckDB macros cannot express. */
-@NullMarked
-package dev.weir.engine.execution.function;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The result cache and its keys. */
+@NullMarked
+package dev.weir.engine.gateway.cache;
+
+import org.jspecify.annotations.NullMarked;
