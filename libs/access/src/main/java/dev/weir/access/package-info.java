@@ -1,7 +1,4 @@
-/**
- * Guards the output of queries: decides who may read stored rows, errors and images, and what a
- * guest may see.
- */
+/** Authorizes the access of users and guests to the stored rows, errors and images of queries. */
 @NullMarked
 package dev.weir.access;
 
