@@ -2,7 +2,6 @@ package dev.weir.storage.azure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.azure.core.exception.HttpResponseException;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpHeaders;
 import com.azure.core.http.HttpMethod;
@@ -123,10 +122,6 @@ final class AzureBlob {
             .setHeader(
                 HttpHeaderName.fromString("x-ms-range"), range == null ? null : "bytes=" + range);
     HttpResponse response = container.getHttpPipeline().sendSync(request, Context.NONE);
-    if (response.getStatusCode() >= 300) {
-      response.close();
-      throw new HttpResponseException(response);
-    }
     return new Download(
         response.getBodyAsBinaryData().toStream(),
         plainEtag(response.getHeaderValue(HttpHeaderName.ETAG)));

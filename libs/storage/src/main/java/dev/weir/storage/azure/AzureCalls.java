@@ -134,10 +134,11 @@ final class AzureCalls implements AutoCloseable {
     BlobContainerClient container = clients.authorizedBy(used);
     try {
       return request.handle(container);
-    } catch (HttpResponseException response) {
-      throw response;
     } catch (RuntimeException failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        if (cause instanceof HttpResponseException response) {
+          throw response;
+        }
         if (cause instanceof IOException io && !isMalformedResponse(io)) {
           throw io;
         }

@@ -1,12 +1,14 @@
 package dev.weir.storage.azure;
 
 import com.azure.core.credential.AzureSasCredential;
+import com.azure.core.exception.HttpResponseException;
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpHeaders;
 import com.azure.core.http.HttpPipelineBuilder;
 import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.HttpRequest;
+import com.azure.core.http.HttpResponse;
 import com.azure.core.http.okhttp.OkHttpAsyncHttpClientBuilder;
 import com.azure.core.http.policy.AddDatePolicy;
 import com.azure.core.http.policy.AddHeadersPolicy;
@@ -94,7 +96,11 @@ final class ContainerClients implements AutoCloseable {
             .pipeline(
                 new HttpPipelineBuilder()
                     .httpClient(http)
-                    .policies(new EndpointPolicy(), new AddDatePolicy(), authorization(credentials))
+                    .policies(
+                        new EndpointPolicy(),
+                        new StatusPolicy(),
+                        new AddDatePolicy(),
+                        authorization(credentials))
                     .build())
             .buildClient();
     latest = new Authorized(credentials, client);
@@ -147,6 +153,22 @@ final class ContainerClients implements AutoCloseable {
   @Override
   public void close() {
     connections.evictAll();
+  }
+
+  /**
+   * Throws for an error status before the SDK parses the body. Its parser fails on the page of a
+   * proxy or a load balancer, which would hide that the error is transient.
+   */
+  private static final class StatusPolicy extends HttpPipelineSyncPolicy {
+    @Override
+    protected HttpResponse afterReceivedResponse(
+        HttpPipelineCallContext context, HttpResponse response) {
+      if (response.getStatusCode() >= 300) {
+        response.close();
+        throw new HttpResponseException(response);
+      }
+      return response;
+    }
   }
 
   private final class EndpointPolicy extends HttpPipelineSyncPolicy {

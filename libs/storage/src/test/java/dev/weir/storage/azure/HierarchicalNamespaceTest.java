@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class HierarchicalNamespaceTest {
       <Metadata><Name>other</Name><hdi_isfolder>%s</hdi_isfolder></Metadata></Blob>""";
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final AtomicInteger outages = new AtomicInteger();
   private HttpServer server;
   private ObjectStore store;
 
@@ -79,6 +81,15 @@ class HierarchicalNamespaceTest {
     assertThatThrownBy(() -> store.list("", "", 1)).isInstanceOf(StoreRejectedException.class);
   }
 
+  @Test
+  void shouldRetryAfterTheErrorPageOfAProxy() throws IOException {
+    outages.set(1);
+    assertThat(store.list("", "", 1)).hasSize(1);
+    outages.set(1);
+    store.delete(List.of("d-e"));
+    assertThat(outages).hasNegativeValue();
+  }
+
   private static String page(String blobs, String marker) {
     return "\ufeff<EnumerationResults><Blobs>%s</Blobs><NextMarker>%s</NextMarker></EnumerationResults>"
         .formatted(blobs, marker);
@@ -89,6 +100,16 @@ class HierarchicalNamespaceTest {
       String query = exchange.getRequestURI().getRawQuery();
       requests.add(query);
       var headers = exchange.getResponseHeaders();
+      if (outages.getAndDecrement() > 0) {
+        headers.set("Content-Type", "text/html");
+        exchange.sendResponseHeaders(503, 0);
+        exchange.getResponseBody().write("<html>Service Unavailable<hr></html>".getBytes(UTF_8));
+        return;
+      }
+      if (exchange.getRequestMethod().equals("DELETE")) {
+        exchange.sendResponseHeaders(202, -1);
+        return;
+      }
       if (exchange.getRequestMethod().equals("HEAD")) {
         headers.set("x-ms-resource-type", "directory");
         exchange.sendResponseHeaders(200, -1);
