@@ -67,7 +67,8 @@ final class AwsCredentialChain {
     return switch (profile.source()) {
       case AwsProfile.Role(String arn, String tokenFile) -> assuming(arn, tokenFile);
       case AwsProfile.Command(String line) ->
-          renewing(() -> SdkCredentials.runProcess(line, profile.toString()));
+          renewing(
+              () -> CredentialProcess.run(line, profile.toString(), CredentialProcess.TIMEOUT));
       case AwsProfile.Key(Credentials key) -> new Fixed(key);
     };
   }

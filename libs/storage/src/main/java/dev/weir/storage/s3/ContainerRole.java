@@ -10,9 +10,6 @@ import io.minio.credentials.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import okhttp3.HttpUrl;
@@ -82,7 +79,7 @@ final class ContainerRole {
     if (token.isPresent()) {
       request.header("Authorization", requireHeaderValue(token.get()));
     }
-    return parse(send(request.build()));
+    return CredentialDocument.parse(send(request.build()), toString());
   }
 
   private JsonNode send(Request request) throws IOException {
@@ -101,27 +98,6 @@ final class ContainerRole {
       throw new StoreRejectedException(this + " issued no credentials: " + status, HINT, null);
     }
     return response.json();
-  }
-
-  private Credentials parse(JsonNode document) throws StoreRejectedException {
-    String id = document.path("AccessKeyId").asText("");
-    String secret = document.path("SecretAccessKey").asText("");
-    String token = document.path("Token").asText("");
-    try {
-      Instant expiration =
-          document.hasNonNull("Expiration")
-              ? ZonedDateTime.parse(document.path("Expiration").asText()).toInstant()
-              : null;
-      if (!id.isEmpty() && !secret.isEmpty()) {
-        return TemporaryCredentials.of(id, secret, token.isEmpty() ? null : token, expiration);
-      }
-    } catch (DateTimeParseException expected) {
-      // Reported like a missing field.
-    }
-    throw new StoreRejectedException(
-        this + " returned no credentials",
-        "Check that it returns JSON with AccessKeyId, SecretAccessKey and Expiration.",
-        null);
   }
 
   /** The HTTP client would quote an invalid value in its exception. */

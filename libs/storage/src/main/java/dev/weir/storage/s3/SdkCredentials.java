@@ -5,14 +5,12 @@ import dev.weir.storage.StoreUnreachableException;
 import io.minio.credentials.Credentials;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProcessCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -81,26 +79,6 @@ final class SdkCredentials {
         service + " issued no credentials: " + problem,
         "Check that the instance has a role and allows IMDSv2.",
         null);
-  }
-
-  /**
-   * Runs a {@code credential_process}. Errors quote neither the command nor its output, because
-   * both may contain secrets.
-   *
-   * @param profile a noun phrase for the profile
-   */
-  static Credentials runProcess(String command, String profile) throws StoreRejectedException {
-    // The SDK leaves both pipes open, on which a command that prompts or logs would wait forever.
-    List<String> shell = List.of("/bin/sh", "-c", "exec </dev/null 2>/dev/null; " + command);
-    try (ProcessCredentialsProvider provider =
-        ProcessCredentialsProvider.builder().command(shell).build()) {
-      return convert(provider.resolveCredentials());
-    } catch (IllegalStateException | SdkException mayQuoteSecret) {
-      throw new StoreRejectedException(
-          "the credential_process of " + profile + " returned no credentials",
-          "Run the command yourself; you may need to sign in again. It must print JSON with Version 1, AccessKeyId and SecretAccessKey.",
-          null);
-    }
   }
 
   private static Credentials convert(AwsCredentials issued) {

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -218,9 +219,22 @@ class AwsCredentialChainTest {
     assertThat(ofProfile("role").accessKey()).isEqualTo("web identity");
     assertThat(ofProfile("process").accessKey()).isEqualTo("process");
     assertThatThrownBy(() -> ofProfile("failing"))
-        .hasMessage("the credential_process of the AWS profile failing returned no credentials");
+        .hasMessage("the credential_process of the AWS profile failing exited with status 3");
     assertThatThrownBy(() -> ofProfile("chained")).hasMessageContaining("uses role_arn");
     assertThatThrownBy(() -> ofProfile("typo")).hasMessageStartingWith("AWS_PROFILE is 'typo'");
+  }
+
+  @Test
+  void shouldStopACredentialProcessThatHangs() {
+    assertThatThrownBy(() -> CredentialProcess.run("sleep 600", "p", Duration.ofSeconds(1)))
+        .hasMessage("the credential_process of p did not finish within 1 s");
+  }
+
+  @Test
+  void shouldNotQuoteTheOutputOfACredentialProcess() {
+    assertThatThrownBy(() -> CredentialProcess.run("echo secret", "p", CredentialProcess.TIMEOUT))
+        .hasMessage("the credential_process of p printed no JSON")
+        .hasNoCause();
   }
 
   private Credentials ofProfile(String name) throws IOException {
