@@ -336,7 +336,7 @@ abstract class MetadataContractTest extends ContentIdentityContractTest {
     // Given
     TableUseRepository uses = new TableUseRepository(database);
     Origin board = new Origin(Origin.Kind.DASHBOARD, "default/on-time", "days");
-    TableUse first = use(1, Origin.of(Origin.Kind.CONSOLE), List.of("s.a"), List.of());
+    TableUse first = use(1, Origin.POSTGRES, List.of("s.a"), List.of());
     TableUse second = use(2, board, List.of("s.a", "s.b"), List.of());
 
     // When the same table usage log is added twice, as if two web servers had collected it
@@ -350,7 +350,7 @@ abstract class MetadataContractTest extends ContentIdentityContractTest {
     assertThat(uses.findLastAggregated()).isEqualTo(Map.of("log", 2L, "other", 1L));
     assertThat(uses.listReaders("default", "s.a", 0))
         .containsExactly(
-            new TableReader("ada", Origin.Kind.CONSOLE, "", "", 2, 1_001),
+            new TableReader("ada", Origin.Kind.FLIGHT_SQL, "", "", 2, 1_001),
             new TableReader("ada", Origin.Kind.DASHBOARD, "default/on-time", "", 1, 1_002));
     assertThat(uses.listQueries("default", "s.a", "ada", 0, 10))
         .extracting(TableReader::sql, TableReader::uses)

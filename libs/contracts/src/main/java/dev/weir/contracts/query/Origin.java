@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,22 +44,41 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
     public boolean isDriver() {
       return this == FLIGHT_SQL || this == POSTGRES;
     }
+
+    /**
+     * Returns the kind of which this kind is stored as a part, or else this kind. The pods of two
+     * releases share the history, and fail on an unknown kind, so a new kind needs a general one.
+     */
+    public Kind general() {
+      return switch (this) {
+        case POSTGRES -> FLIGHT_SQL;
+        case MCP, PREVIEW, EXPORT -> REST;
+        case WEB -> SYSTEM;
+        case DASHBOARD, NOTEBOOK, REPORT, CONSOLE, CLI, REST, FLIGHT_SQL, JOB, SYSTEM -> this;
+      };
+    }
+
+    private String asPart() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
-  /** Converts the history that 0.2.0 stored, which has some kinds as the part of another kind. */
+  /** Accepts the {@linkplain #storedPart stored form}. */
   public Origin {
     if (name == null && part != null) {
-      Kind stored =
-          switch (kind + "/" + part) {
-            case "FLIGHT_SQL/postgres" -> Kind.POSTGRES;
-            case "REST/mcp" -> Kind.MCP;
-            case "REST/preview" -> Kind.PREVIEW;
-            case "SYSTEM/web" -> Kind.WEB;
-            default -> kind;
-          };
-      part = stored == kind ? part : null;
-      kind = stored;
+      for (Kind specific : Kind.values()) {
+        if (specific.general() == kind && specific != kind && specific.asPart().equals(part)) {
+          kind = specific;
+          part = null;
+          break;
+        }
+      }
     }
+  }
+
+  /** Returns the part that is stored with the {@linkplain Kind#general general kind}. */
+  public @Nullable String storedPart() {
+    return kind.general() == kind ? part : kind.asPart();
   }
 
   /**

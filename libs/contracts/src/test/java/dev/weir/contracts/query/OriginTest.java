@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.json.JsonMappers;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OriginTest {
   @ParameterizedTest
@@ -25,5 +26,16 @@ class OriginTest {
 
     assertThat(origin.kind()).isEqualTo(kind);
     assertThat(origin.part()).isEqualTo(part);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldStoreEveryKindUnderANameThatThePreviousReleaseKnows(Origin.Kind kind)
+      throws Exception {
+    String json = StatusJson.MAPPER.writeValueAsString(Origin.of(kind));
+
+    assertThat(JsonMappers.STRICT.readTree(json).path("kind").asText())
+        .matches("DASHBOARD|NOTEBOOK|REPORT|CONSOLE|CLI|REST|FLIGHT_SQL|JOB|SYSTEM");
+    assertThat(StatusJson.MAPPER.readValue(json, Origin.class)).isEqualTo(Origin.of(kind));
   }
 }

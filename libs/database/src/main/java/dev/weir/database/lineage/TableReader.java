@@ -6,7 +6,7 @@ import dev.weir.contracts.query.Origin;
  * The aggregated reads of a table by one user from one origin.
  *
  * @param principal ID of the user
- * @param origin the kind of origin
+ * @param origin the {@linkplain Origin.Kind#general general kind} of origin
  * @param object {@code namespace/name} of the dashboard, notebook or report; empty for ad hoc
  *     queries
  * @param sql the truncated statement; empty if the count covers all statements

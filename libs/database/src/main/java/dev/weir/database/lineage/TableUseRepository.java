@@ -140,7 +140,7 @@ public final class TableUseRepository {
                   relation,
                   use.endedEpochMillis() / DAY_MILLIS,
                   use.principal(),
-                  use.origin().kind(),
+                  use.origin().kind().general(),
                   object,
                   "");
           counts.computeIfAbsent(all, unseen -> new Count()).add(use);
@@ -150,7 +150,7 @@ public final class TableUseRepository {
                   relation,
                   0,
                   use.principal(),
-                  use.origin().kind(),
+                  use.origin().kind().general(),
                   object,
                   use.sql().strip());
           counts.computeIfAbsent(query, unseen -> new Count()).add(use);

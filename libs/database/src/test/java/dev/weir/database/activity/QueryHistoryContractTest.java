@@ -153,6 +153,38 @@ abstract class QueryHistoryContractTest extends BillContractTest {
   }
 
   @Test
+  void shouldStoreASpecificOriginUnderItsGeneralKind() {
+    FinishedQuery postgres = query("q1", ada, Origin.POSTGRES, "default", MIDNIGHT, null);
+    history.record(postgres);
+    history.record(query("q2", ada, Origin.Kind.FLIGHT_SQL, "default", MIDNIGHT, null));
+
+    assertThat(history.find("q1", ada)).contains(postgres.status());
+    assertThat(ids(ada, filter(Origin.Kind.POSTGRES))).containsExactly("q1");
+    assertThat(ids(ada, filter(Origin.Kind.FLIGHT_SQL))).containsExactly("q2");
+    List<String> stored =
+        database()
+            .transact(
+                connection ->
+                    JdbcStatements.list(
+                        connection,
+                        "SELECT status, summaries FROM query_history WHERE tenant = ?",
+                        row -> row.getString(1) + row.getString(2),
+                        tenant));
+    assertThat(stored).hasSize(2).noneMatch(json -> json.contains("POSTGRES"));
+  }
+
+  @Test
+  void shouldReadSummariesWithoutTheOriginsPart() {
+    history.record(query("q1", ada));
+    history.flush();
+    update(
+        "UPDATE query_history SET summaries = '[[1,\"SUCCEEDED\",\"REST\",null,\"a\",false,1,2,3]]'"
+            + " WHERE tenant = ?");
+
+    assertThat(ids(ada, filter(Origin.Kind.REST))).containsExactly("q1");
+  }
+
+  @Test
   void shouldReportWhenTheRetentionLimitCutsASearch() {
     HistoryRepository repository = new HistoryRepository(this::reach, 2);
     repository.insert(List.of(hit(1, ada)));
@@ -214,6 +246,10 @@ abstract class QueryHistoryContractTest extends BillContractTest {
       String user, long from, long microsMin, String cluster, String text, QueryState... states) {
     return new HistoryFilter(
         user, from, Long.MAX_VALUE, microsMin, Set.of(states), null, null, cluster, text);
+  }
+
+  private static HistoryFilter filter(Origin.Kind origin) {
+    return new HistoryFilter(null, 0, Long.MAX_VALUE, 0, Set.of(), origin, null, null, null);
   }
 
   private HistoryPage search(Caller caller, HistoryFilter filter, int offset, int limit) {

@@ -8,7 +8,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Hints;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
-import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.QueryGateway;
@@ -16,6 +15,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.StatusJson;
 import dev.weir.contracts.query.v1.CallerMessage;
 import dev.weir.contracts.query.v1.CancelResponse;
 import dev.weir.contracts.query.v1.Chunk;
@@ -62,7 +62,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayRpcService.class);
-  private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final ObjectMapper JSON = StatusJson.MAPPER;
   private static final long CANCEL_CHECK_MILLIS = 1_000;
 
   private final QueryGateway gateway;
