@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.caller.Caller;
+import dev.weir.contracts.component.VersionCheck;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -16,9 +17,13 @@ import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.ForwardingQueryGateway;
+import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.rows.RowBatch;
@@ -36,9 +41,12 @@ import dev.weir.web.api.activity.UsageMeasures;
 import dev.weir.web.api.activity.UsagePrice;
 import dev.weir.web.api.activity.UsageResponse;
 import dev.weir.web.api.catalog.ColumnProfileResponse;
+import dev.weir.web.api.compute.ClusterNode;
+import dev.weir.web.api.compute.ComputeResponse;
 import dev.weir.web.api.compute.StreamOverview;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.ColumnProfiler;
+import dev.weir.web.compute.ComputeService;
 import dev.weir.web.compute.StreamOverviewService;
 import dev.weir.web.rows.NamedRows;
 import dev.weir.web.usage.PriceService;
@@ -123,6 +131,51 @@ class ActivityIT {
   @AfterAll
   void stop() {
     local.close();
+  }
+
+  @Test
+  void shouldWarnOfNodesOfAnotherVersion() {
+    var share = new GatewayReport.ClusterShare("etl", false, false, 1, 0, 0, 8);
+    QueryGateway onPods =
+        new ForwardingQueryGateway(node.gateway()) {
+          @Override
+          public List<GatewayReport> inspect(Caller caller) {
+            return List.of(new GatewayReport(null, List.of(share), List.of(), false, null));
+          }
+        };
+    ComputeService compute =
+        new ComputeService(
+            onPods,
+            new MetaServiceCalls(node.meta()),
+            usage,
+            node.metadata().coordination().jobs());
+    registerNode("new", VersionCheck.VERSION);
+    assertThat(compute.read(ADMIN, null).warnings()).isEmpty();
+
+    registerNode("old", "");
+
+    ComputeResponse mixed = compute.read(ADMIN, null);
+    assertThat(mixed.warnings())
+        .singleElement()
+        .asString()
+        .contains("etl has nodes of another version");
+    assertThat(mixed.clusters().getFirst().nodes())
+        .filteredOn(ClusterNode::accepting)
+        .extracting(ClusterNode::id)
+        .containsExactly("new");
+  }
+
+  private void registerNode(String id, String version) {
+    RenewNodeRequest.Builder lease = RenewNodeRequest.newBuilder().setTtlMillis(60_000);
+    lease
+        .getNodeBuilder()
+        .setId(id)
+        .setCluster("etl")
+        .setHost("127.0.0.1")
+        .setPort(1)
+        .setAccepting(true)
+        .setVersion(version);
+    var unused = node.meta().renewNode(lease.build());
   }
 
   private List<JsonNode> rows(Caller caller, String sql, Origin origin) {

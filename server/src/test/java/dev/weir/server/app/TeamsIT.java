@@ -239,6 +239,8 @@ class TeamsIT {
         put(admin, sharing, "{\"grants\": [{\"role\": \"" + red + "\", \"editor\": true}]}"));
     teams.applyCluster(blue, "");
     teams.applyCluster(red, "grants: [{role: " + red + "}]");
+    assertThat(user.post("/api/v1/clusters/" + blue + "/wake", "{}").statusCode()).isEqualTo(204);
+    assertThat(user.post("/api/v1/clusters/" + red + "/wake", "{}").statusCode()).isEqualTo(403);
     String inFolder = ", folder: " + red;
     String onCluster = ", computeClusterRef: {name: " + red + "}";
     teams.apply(blue, "Dashboard", "sales", dashboard(blue) + inFolder, "may not add content");
