@@ -50,14 +50,21 @@ public record TextSource(Path file, Charset charset, boolean guessed, FileOption
       }
       return new TextSource(file, named, false, tool);
     }
+    byte[] sample = readFromFirstNonAscii(file);
     Charset detected =
-        CharsetDetector.detect(readFromFirstNonAscii(file))
+        CharsetDetector.detect(sample)
             .filter(charset -> isWide(charset) || !hasZero(start))
             .orElseThrow(
                 () ->
                     wrongEncoding(
                         "the file is not a text file, or its encoding cannot be detected", tool));
-    return new TextSource(file, detected, !CharsetDetector.isUnicode(detected), tool);
+    boolean guessed = !CharsetDetector.isUnicode(detected);
+    // ISO-8859-2 places only a few letters elsewhere, so the code page itself remains uncertain.
+    if (guessed && LatinLanguage.findCodePage(sample).orElse(null) instanceof Charset likely) {
+      throw wrongEncoding(
+          "the file appears to be in a Central European or Turkish encoding", likely.name(), tool);
+    }
+    return new TextSource(file, detected, guessed, tool);
   }
 
   /** Skips the blocks that are ASCII, which reads the same in most character sets. */
@@ -85,11 +92,16 @@ public record TextSource(Path file, Charset charset, boolean guessed, FileOption
   }
 
   private static WeirException wrongEncoding(String problem, FileOption.Tool tool) {
+    return wrongEncoding(problem, "windows-1252, shift_jis or utf-16le", tool);
+  }
+
+  private static WeirException wrongEncoding(
+      String problem, String examples, FileOption.Tool tool) {
     return new WeirException(
         ErrorCode.BAD_INPUT_FILE,
         problem,
-        "Nothing was loaded. Save the file as UTF-8, or specify its encoding with %s, such as windows-1252, shift_jis or utf-16le."
-            .formatted(FileOption.ENCODING.name(tool)));
+        "Nothing was loaded. Save the file as UTF-8, or specify its encoding with %s, such as %s."
+            .formatted(FileOption.ENCODING.name(tool), examples));
   }
 
   /** Opens the file, decompressing gzip and Zstandard. */

@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +32,10 @@ class TextSourceTest {
     "windows-1252, £5",
     "windows-1252, 12\u00a0€",
     "windows-1252, määrä",
+    "windows-1252, kWh/m³a Cost£m Total¹ NºFactura ¿Cómo?",
+    "windows-1252, José Søren Genève Málaga Novotný",
+    "windows-1252, Sigurður Bergþóra Mýrdal Ísafjörður",
+    "x-UTF-16LE-BOM, Novotný Černý Veselý",
     "windows-1251, Новосибирск",
     "GBK, 中华人民共和国"
   })
@@ -64,6 +71,53 @@ class TextSourceTest {
         .isThrownBy(() -> read(bytes, Map.of()))
         .satisfies(failure -> assertThat(failure.hint()).contains("--encoding"));
     assertThat(read(bytes, Map.of(FileOption.ENCODING, charset))).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-1250, pl, windows-1250",
+    "ISO-8859-2, pl, windows-1250",
+    "windows-1250, cs, windows-1250",
+    "windows-1250, sk, windows-1250",
+    "windows-1250, hr, windows-1250",
+    "windows-1254, tr, windows-1254"
+  })
+  void shouldRefuseALatinScriptThatIsNotWestern(String charset, String language, String suggested)
+      throws IOException {
+    assertRefused(listCountries(language).getBytes(charset), suggested);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-1250, Wrocław",
+    "windows-1250, Dvořák",
+    "windows-1250, Győr",
+    "windows-1250, Bucureşti",
+    "windows-1250, Petrović",
+    "windows-1254, İZMİR"
+  })
+  void shouldRefuseSuchAScriptByOneName(String charset, String name) throws IOException {
+    assertRefused(("id,name\r\n1," + name + "\r\n").getBytes(charset), charset);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ca", "da", "de", "es", "et", "fi", "fr", "is", "it", "pt", "sv"})
+  void shouldReadWesternLanguages(String language) throws IOException {
+    byte[] bytes = listCountries(language).getBytes("windows-1252");
+
+    assertThat(read(bytes, Map.of())).isEqualTo(new String(bytes, "windows-1252"));
+  }
+
+  private static String listCountries(String language) {
+    return Stream.of(Locale.getISOCountries())
+        .map(code -> code + ";" + Locale.of("", code).getDisplayCountry(Locale.of(language)))
+        .collect(Collectors.joining("\r\n"));
+  }
+
+  private void assertRefused(byte[] bytes, String suggested) {
+    assertThatExceptionOfType(WeirException.class)
+        .isThrownBy(() -> read(bytes, Map.of()))
+        .satisfies(failure -> assertThat(failure.hint()).contains("--encoding", suggested));
   }
 
   private String read(byte[] bytes, Map<FileOption, String> options) throws IOException {
