@@ -61,6 +61,12 @@ final class CatalogRules implements PostgresRewriter.Extension {
               editor.get(column),
               add(editor.get(access.operands().getLast()), 1),
               Fragment.integer(1));
+      // A vector is printed as 1 2, and not as {1,2}.
+      case Expr.Cast cast
+          when !cast.type().isList()
+              && ObjectTypes.STRING_TYPES.contains(cast.type().baseName())
+              && startsWithVector(List.of(cast.operand())) ->
+          Fragment.call("array_to_string", editor.get(cast.operand()), Fragment.string(" "));
       // pg_dump lists all tables in one array, for which a cast of each element is too large.
       case Expr.Cast cast
           when cast.type().isList()

@@ -154,6 +154,9 @@ SELECT 'orders'::regclass, 'pg_class'::regclass::oid AS id, '"Back-Office"."It''
 SELECT indkey[0] AS first, indkey[1] AS second, array_lower(indkey, 1), array_upper(indkey, 1), generate_subscripts(indkey, 1),
   unnest(indkey) FROM pg_index WHERE indrelid = 'orders'::regclass ORDER BY 5
 
+-- A vector as text
+SELECT indkey::text, string_to_array(indkey::text, ' ')::int[] AS positions FROM pg_index WHERE indrelid = 'orders'::regclass ORDER BY 1
+
 -- Set-returning functions
 SELECT (information_schema._pg_expandarray(conkey)).n, (information_schema._pg_expandarray(conkey)).x, generate_series(7, 8)
 FROM pg_constraint WHERE conname = 'orders_pkey' ORDER BY 1
