@@ -589,6 +589,18 @@ class PostgresWarningsIT {
   }
 
   @Test
+  void shouldWarnOfACommonTypeInAMacroThatAViewOfDuckDbsDialectCalls() throws SQLException {
+    run(weir, "CREATE TABLE quotes (w DECIMAL(38, 20), n DECIMAL(38, 18))");
+    run(postgres, "CREATE MACRO best_quotes() AS TABLE SELECT coalesce(w, n) AS c FROM quotes");
+    run(postgres, "CREATE MACRO either(a, b) AS coalesce(a, b)");
+    run(weir, "CREATE VIEW over_table_macro AS FROM best_quotes()");
+    run(weir, "CREATE VIEW over_scalar_macro AS SELECT either(w, n) AS c FROM quotes");
+
+    assertThat(warning(weir, "FROM over_table_macro")).contains("may be rounded");
+    assertThat(warning(weir, "FROM over_scalar_macro")).contains("may be rounded");
+  }
+
+  @Test
   void shouldWarnOfACommonTypeAlthoughDuckDbsDialectHasCachedTheResult() throws SQLException {
     run(weir, "CREATE TABLE cents AS SELECT 1::DECIMAL(38, 2) AS v");
     run(weir, "CREATE TABLE parts AS SELECT 0.125::DECIMAL(38, 18) AS v");

@@ -38,8 +38,12 @@ final class RoundingCasts {
 
     private static final long FIRST_LIMIT = 7_432_000_000_000L;
 
-    static Part of(boolean translated) {
-      return translated ? POSTGRES : DUCKDB;
+    /** A macro becomes a part of the statement or view that calls it, so it cannot be marked. */
+    static Part of(boolean translated, Resolution resolution) {
+      return translated
+              || resolution.macros().stream().anyMatch(macro -> macro.definition().translated())
+          ? POSTGRES
+          : DUCKDB;
     }
 
     /** Returns a query with the same columns, whose plan shows that it is this kind of part. */
@@ -90,14 +94,9 @@ final class RoundingCasts {
       return Optional.empty();
     }
     try (DuckSession session = sessions.openMarked(context, statement, resolution)) {
-      // A scalar macro becomes a part of the expression that calls it, so it cannot be marked.
-      boolean translated =
-          LongDecimals.isTranslated(statement, context)
-              || resolution.macros().stream().anyMatch(macro -> macro.definition().translated());
+      Part root = Part.of(LongDecimals.isTranslated(statement, context), resolution);
       JsonNode plan = readPlan(session, context.request().parameters()).orElse(null);
-      if (plan != null
-          && !rounds(
-              plan, Part.of(translated), LongDecimals.combinesStars(statement, resolution))) {
+      if (plan != null && !rounds(plan, root, LongDecimals.combinesStars(statement, resolution))) {
         return Optional.empty();
       }
       Warning warning = WarningCode.ROUNDED_VALUE.of(plan == null ? UNCHECKED : ROUNDED);

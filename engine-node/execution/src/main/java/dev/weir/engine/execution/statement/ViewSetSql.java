@@ -165,7 +165,7 @@ final class ViewSetSql implements FilterEdits.Views {
                 .tables()
                 .values()
                 .forEach(reference -> writeView(resolution.key(reference, view), arguments));
-            yield viewBody(view, mark(textOf(view), Part.of(definition.translated())));
+            yield viewBody(view, mark(textOf(view), Part.of(definition.translated(), resolution)));
           }
           case ResolvedSchemaView view ->
               throw new IllegalStateException(
