@@ -159,7 +159,6 @@ public final class EngineNode implements AutoCloseable {
     SqlGateway gateway =
         new SqlGateway(
             config,
-            components.parser(),
             components.queries(),
             components.newTranslator(),
             dependencies.models(),

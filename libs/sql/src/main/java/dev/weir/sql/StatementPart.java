@@ -13,6 +13,8 @@ public record StatementPart(Kind kind, int start, int end) {
     FRAGMENT,
     /** A column type. */
     TYPE,
+    /** The name of the table that a statement writes to or alters. */
+    TARGET,
     /** The name of a namespace. */
     NAMESPACE
   }

@@ -65,6 +65,7 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.StatementSequences;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.WriteStep;
+import dev.weir.sql.StatementPart;
 import dev.weir.storage.StorageFailures;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,8 +202,8 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
-  public Optional<Command> parse(String sql) {
-    return CommandParser.parse(sql);
+  public Optional<Command> parse(String sql, Consumer<StatementPart> parts) {
+    return CommandParser.parse(sql, parts);
   }
 
   @Override

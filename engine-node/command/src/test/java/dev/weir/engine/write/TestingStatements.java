@@ -216,7 +216,7 @@ public final class TestingStatements implements AutoCloseable {
   }
 
   private WarehouseCommand parse(String sql) {
-    return (WarehouseCommand) statements.parse(sql).orElseThrow();
+    return (WarehouseCommand) statements.parse(sql, _ -> {}).orElseThrow();
   }
 
   public static QueryContext context(Caller caller, String sql, @Nullable Object... parameters) {

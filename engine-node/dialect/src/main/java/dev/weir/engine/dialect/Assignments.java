@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class Assignments {
   /** The types that one statement depends on. They are requested only if a value needs them. */
   public interface Catalog {
-    /** Lists the columns of the statement's table; none if it does not exist. */
-    List<ResultColumn> listTargets();
+    /** Lists the columns of the table with this translated name; none if it does not exist. */
+    List<ResultColumn> listColumns(List<String> table);
+
+    /** Lists the columns of the query whose rows the statement inserts; none if it is invalid. */
+    List<ResultColumn> describeSource();
 
     /** Lists the columns of a query in PostgreSQL's dialect; none if it is invalid. */
     List<ResultColumn> describe(String query);
@@ -44,6 +47,7 @@ public final class Assignments {
   private static final List<String> AFTER_SELECT_LIST =
       List.of("FROM", "WHERE", "GROUP", "ORDER", "LIMIT");
 
+  private final WrittenCommand written;
   private final Catalog catalog;
   private final AssignedConstants constants;
   private final List<Edit> edits = new ArrayList<>();
@@ -51,7 +55,8 @@ public final class Assignments {
   private final Map<String, TypeName> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private boolean loaded;
 
-  private Assignments(Catalog catalog, AssignedConstants constants) {
+  private Assignments(WrittenCommand written, Catalog catalog, AssignedConstants constants) {
+    this.written = written;
     this.catalog = catalog;
     this.constants = constants;
   }
@@ -59,7 +64,7 @@ public final class Assignments {
   /** Returns the statement with the casts, still in PostgreSQL's dialect. */
   public static EditedText cast(
       WrittenCommand written, Catalog catalog, AssignedConstants constants) {
-    Assignments assignments = new Assignments(catalog, constants);
+    Assignments assignments = new Assignments(written, catalog, constants);
     String sql = written.sql();
     Command command = written.command();
     List<StatementPart> parts = written.parts();
@@ -130,15 +135,7 @@ public final class Assignments {
         .noneMatch(AssignmentCasts::mayNeedCast)) {
       return;
     }
-    String query = insert.query().text();
-    List<ResultColumn> selected =
-        catalog.describe(
-            insert.with() == null
-                ? query
-                : insert.with().clause().text()
-                    + "\nSELECT * FROM ("
-                    + query
-                    + "\n) AS weir_source");
+    List<ResultColumn> selected = catalog.describeSource();
     // The description does not know the values of the parameters.
     boolean mayChange = constants.mayChange(listParameters(insert));
     List<String> aliases = new ArrayList<>();
@@ -347,7 +344,8 @@ public final class Assignments {
   private void loadColumns() {
     if (!loaded) {
       loaded = true;
-      for (ResultColumn column : catalog.listTargets()) {
+      for (ResultColumn column :
+          catalog.listColumns(StatementTranslator.translateTarget(written))) {
         byPosition.add(TypeName.parseLenient(column.type()));
         byName.put(column.name(), byPosition.getLast());
       }

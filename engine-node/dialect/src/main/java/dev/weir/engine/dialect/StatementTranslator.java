@@ -17,6 +17,7 @@ import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TranslatedSql;
 import java.util.ArrayDeque;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a statement from PostgreSQL's dialect to DuckDB's. A query goes to {@link
@@ -51,8 +53,16 @@ public final class StatementTranslator {
    *     meaning. A malformed query is returned for the parser to report.
    */
   public TranslatedStatement translate(String sql) {
+    return translate(sql, WrittenCommand.parse(sql));
+  }
+
+  /**
+   * Like {@link #translate(String)}, for a statement that the command parser has read.
+   *
+   * @param written null for a query
+   */
+  public TranslatedStatement translate(String sql, @Nullable WrittenCommand written) {
     Optional<Edit> locking = LockingClause.find(sql);
-    WrittenCommand written = WrittenCommand.parse(sql);
     SequencedSet<String> warnings = new LinkedHashSet<>();
     EditedText edited =
         switch (written == null ? null : written.command()) {
@@ -67,7 +77,24 @@ public final class StatementTranslator {
           default -> translateCommand(written, warnings);
         };
     locking.ifPresent(_ -> warnings.addFirst(LockingClause.WARNING));
-    return new TranslatedStatement(written, edited, List.copyOf(warnings));
+    boolean evaluatesQuery =
+        written == null || written.command().descriptor().execution().queryOnTrino();
+    return new TranslatedStatement(edited, List.copyOf(warnings), evaluatesQuery);
+  }
+
+  /** Returns the levels of the name that a command's table has in its translation. */
+  static List<String> translateTarget(WrittenCommand written) {
+    StatementPart target =
+        written.parts().stream()
+            .filter(part -> part.kind() == StatementPart.Kind.TARGET)
+            .findFirst()
+            .orElseThrow();
+    String name = written.sql().substring(target.start(), target.end());
+    return new TokenCursor(translateNames(name)).levels("the name of the table");
+  }
+
+  private static String translateNames(String sql) {
+    return EditedText.of(fold(sql), names(sql)).text();
   }
 
   private EditedText translateQuery(String sql, Optional<Edit> locking, Set<String> warnings) {
@@ -119,6 +146,7 @@ public final class StatementTranslator {
       String translated =
           switch (part.kind()) {
             case TYPE -> sizes.rewrite(PostgresRewriter.rewriteType(text));
+            case TARGET -> text;
             case NAMESPACE -> inside.isEmpty() ? mapNamespace(text) : text;
             case FRAGMENT ->
                 translateFragment(sql.substring(part.start(), part.end()), text, part, fragments);
@@ -148,7 +176,7 @@ public final class StatementTranslator {
     // SHOW CREATE prints the stored form, which must mean the same when it is run again.
     String source = TranslatedSql.written(written);
     if (!source.equals(written)) {
-      String named = EditedText.of(fold(source), names(source)).text();
+      String named = translateNames(source);
       if (TranslatedSql.of(source, fragments.rewrite(named, part.start())).equals(written)) {
         return written;
       }

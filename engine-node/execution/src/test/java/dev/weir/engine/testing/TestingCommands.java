@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.sql.StatementPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -32,7 +33,7 @@ public final class TestingCommands implements CommandRunner {
   }
 
   @Override
-  public Optional<Command> parse(String sql) {
+  public Optional<Command> parse(String sql, Consumer<StatementPart> parts) {
     return sql.equals("WAIT")
         ? Optional.of(new AccessCommand.DropRole("waiting", true))
         : Optional.empty();

@@ -19,7 +19,7 @@ public interface EngineGateway extends QueryGateway {
 
   /**
    * Returns the statement's properties. Only parses the text and resolves no names, except that of
-   * EXECUTE.
+   * EXECUTE. The names and expressions of a command remain in the request's dialect.
    *
    * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
    *     parser rejects the text

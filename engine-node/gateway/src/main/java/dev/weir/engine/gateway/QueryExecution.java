@@ -233,7 +233,8 @@ final class QueryExecution implements AutoCloseable {
   void refuse(TrackedQuery query, QueryRequest request, WeirException reason) {
     try {
       statements.checkSize(request.sql());
-      query.parsed(descriptor(request.withCluster(query.limits().name())));
+      query.parsed(
+          translate(request.withCluster(query.limits().name()), this::descriptorOfTranslated));
     } catch (WeirException unparsed) {
       // The statement has no kind, and is redacted as after any syntax error.
     }
@@ -242,7 +243,11 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#descriptor}. */
   Descriptor descriptor(QueryRequest request) {
-    return translate(request, this::descriptorOfTranslated);
+    // A command is translated only when the casts of its assignments are known.
+    return statements
+        .findCommand(request.sql())
+        .map(Command::descriptor)
+        .orElseGet(() -> translate(request, this::descriptorOfTranslated));
   }
 
   private Descriptor descriptorOfTranslated(QueryRequest request) {

@@ -21,7 +21,6 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.ParsedQueryCache;
-import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.dialect.StatementTranslator;
 import dev.weir.engine.execution.parameter.ParameterTypes;
 import dev.weir.engine.execution.statement.DuckSessions;
@@ -87,7 +86,6 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
    */
   public SqlGateway(
       EngineConfig config,
-      StatementParser parser,
       ParsedQueryCache queries,
       StatementTranslator translator,
       ModelCatalog models,
@@ -115,8 +113,9 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     int charsMax = config.statement().bytesMax();
     StatementRewrites rewrites =
         new StatementRewrites(
-            new DialectTranslator(translator, charsMax, config.caches().statementBytesMax()),
-            new ModelExpander(models, parser, statements, sessions, charsMax),
+            new DialectTranslator(
+                translator, statements, charsMax, config.caches().statementBytesMax()),
+            new ModelExpander(models, queries, statements, sessions, charsMax),
             new TimeTravelExpressions(statements, sessions));
     this.execution =
         new QueryExecution(

@@ -1,9 +1,11 @@
 package dev.weir.engine.testing;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.caller.Caller;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.model.ModelCatalog;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.testing.TestingCallers;
@@ -37,6 +39,7 @@ public final class TestingNode implements AutoCloseable {
   private final TestingCommands commands = new TestingCommands();
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final EngineNode node;
+  private volatile ModelCatalog models = ModelCatalog.NONE;
   private @Nullable WriteServices data;
   private @Nullable UploadDirectory uploads;
 
@@ -137,7 +140,15 @@ public final class TestingNode implements AutoCloseable {
                 warehouse.meta().stub(),
                 (sessions, writes) -> runner.create(this, sessions, writes),
                 finished -> {},
-                metrics));
+                metrics,
+                null,
+                (request, name) -> models.load(request, name),
+                WorkMeter.NONE));
+  }
+
+  /** Sets the models that SQL can name. */
+  public void useModels(ModelCatalog catalog) {
+    models = catalog;
   }
 
   public TestingIcebergWarehouse warehouse() {

@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.session.Sequences;
+import dev.weir.sql.StatementPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,11 +29,12 @@ public interface CommandRunner {
    * Parses {@code sql} as a command. Returns empty for a query (SELECT, VALUES, FROM, WITH …
    * SELECT) or EXPLAIN.
    *
+   * @param parts receives the parts that depend on the dialect, in order
    * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR with its position;
    *     STATEMENT_NOT_SUPPORTED for SET, ATTACH, INSTALL, LOAD, PRAGMA and other statements that
    *     sessions may not run
    */
-  Optional<Command> parse(String sql);
+  Optional<Command> parse(String sql, Consumer<StatementPart> parts);
 
   /**
    * Returns the SQL types of the command's parameters, in order, without running the command.

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.parse;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.List;
 
 /**
  * The parsed queries of a process, including those inside commands, by their text. Bounded and
@@ -13,8 +14,11 @@ public final class ParsedQueryCache {
 
   private static final String VALUES = "VALUES";
 
+  /** A query that was accepted with additional functions must not be returned without them. */
+  private record Key(String sql, List<String> functions) {}
+
   private final StatementParser parser;
-  private final Cache<String, ParsedStatement> parsed;
+  private final Cache<Key, ParsedStatement> parsed;
 
   /**
    * Creates the cache.
@@ -26,7 +30,7 @@ public final class ParsedQueryCache {
     this.parsed =
         Caffeine.newBuilder()
             .maximumWeight(bytesMax)
-            .<String, ParsedStatement>weigher((sql, statement) -> weight(sql, statement))
+            .<Key, ParsedStatement>weigher((key, statement) -> weight(key.sql(), statement))
             .build();
   }
 
@@ -37,7 +41,14 @@ public final class ParsedQueryCache {
    *     parser rejects the query
    */
   public ParsedStatement parse(String sql) {
-    return isLiteralRows(sql) ? parser.parse(sql) : parsed.get(sql, parser::parse);
+    return isLiteralRows(sql)
+        ? parser.parse(sql)
+        : parsed.get(new Key(sql, List.of()), _ -> parser.parse(sql));
+  }
+
+  /** Like {@link #parse}, but also accepts functions that a rewrite will replace. */
+  public ParsedStatement parseAllowing(List<String> functions, String sql) {
+    return parsed.get(new Key(sql, functions), _ -> parser.allowing(functions).parse(sql));
   }
 
   /** The rows of an INSERT have a large tree, and are repeated only if they have parameters. */

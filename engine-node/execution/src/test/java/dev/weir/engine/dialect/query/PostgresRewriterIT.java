@@ -351,8 +351,14 @@ class PostgresRewriterIT {
     Assignments.Catalog catalog =
         new Assignments.Catalog() {
           @Override
-          public List<ResultColumn> listTargets() {
+          public List<ResultColumn> listColumns(List<String> table) {
+            assertThat(table).containsExactly("items");
             return List.of(new ResultColumn("share", "DECIMAL(38,18)", true));
+          }
+
+          @Override
+          public List<ResultColumn> describeSource() {
+            return describe("SELECT score FROM t");
           }
 
           @Override

@@ -5,10 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
-import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.dialect.Assignments;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.WarningScope;
@@ -30,29 +29,41 @@ public record AssignmentCatalog(
     Function<QueryContext, StatementDescription> describer)
     implements Assignments.Catalog {
   @Override
-  public List<ResultColumn> listTargets() {
+  public List<ResultColumn> listColumns(List<String> table) {
     context.caller().requireNoViewer();
-    return rewrites.translate(context.request(), trino, this::listTranslatedTargets);
+    try (CommandRunner.Activity activity = commands.enter(context.caller())) {
+      return commands.listColumns(
+          TableIdentifier.of(table.toArray(String[]::new)),
+          context.withRequest(DialectTranslator.translateSettings(context.request())));
+    }
   }
 
-  private List<ResultColumn> listTranslatedTargets(QueryRequest request) {
-    TableIdentifier table =
-        switch (statements.findCommand(request.sql()).orElseThrow()) {
-          case DataCommand change -> change.table();
-          case ColumnCommand change -> change.table();
-          case TableCommand.AlterIfExists alter -> alter.name();
-          default -> throw new IllegalArgumentException("the statement assigns no columns");
-        };
-    try (CommandRunner.Activity activity = commands.enter(context.caller())) {
-      return commands.listColumns(table, context.withRequest(request));
-    }
+  /** An INSERT that gets no casts reuses both this translation and the parsed query. */
+  @Override
+  public List<ResultColumn> describeSource() {
+    return rewrites.translate(
+        context.request(), trino, translated -> describe(translated.withSql(sourceOf(translated))));
+  }
+
+  private String sourceOf(QueryRequest request) {
+    Command command = statements.findCommand(request.sql()).orElseThrow();
+    var insert =
+        (DataCommand.Insert)
+            (command instanceof DataCommand.Returning returning ? returning.change() : command);
+    String query = insert.query().text();
+    return insert.with() == null
+        ? query
+        : insert.with().clause().text() + "\nSELECT * FROM (" + query + "\n)";
   }
 
   @Override
   public List<ResultColumn> describe(String query) {
+    return describe(context.request().withSql(query));
+  }
+
+  private List<ResultColumn> describe(QueryRequest query) {
     try {
-      QueryContext inner =
-          context.withRequest(context.request().withSql(query)).withParameters(List.of());
+      QueryContext inner = context.withRequest(query).withParameters(List.of());
       return WarningScope.suspend(() -> describer.apply(inner)).columns();
     } catch (WeirException failure) {
       if (failure.code() == ErrorCode.UNAVAILABLE) {

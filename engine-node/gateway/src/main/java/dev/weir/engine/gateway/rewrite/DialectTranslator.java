@@ -17,27 +17,31 @@ import java.util.Set;
 
 /** Translates a request in PostgreSQL's dialect to DuckDB's. Thread-safe. */
 public final class DialectTranslator {
-  /** The user's text, its parsed command, its translation and the edits between them, in UTF-16. */
+  /** The user's text, its translation and the edits between them, in UTF-16. */
   private static final int BYTES_PER_CHAR = 4;
 
+  private final StatementCache statements;
   private final LoadingCache<String, TranslatedStatement> translations;
   private final int charsMax;
 
-  public DialectTranslator(StatementTranslator translator, int charsMax, long cacheBytesMax) {
+  public DialectTranslator(
+      StatementTranslator translator, StatementCache statements, int charsMax, long cacheBytesMax) {
+    this.statements = statements;
     this.charsMax = charsMax;
     this.translations =
         Caffeine.newBuilder()
             .maximumWeight(cacheBytesMax / BYTES_PER_CHAR)
             .<String, TranslatedStatement>weigher(
                 (sql, translated) -> sql.length() + translated.sql().length())
-            .build(translator::translate);
+            .build(sql -> translator.translate(sql, statements.findWritten(sql).orElse(null)));
   }
 
   /**
    * Makes a statement that may run read the values that it assigns as the types of their columns.
    */
   RewrittenRequest castAssignments(RewrittenRequest current, Assignments.Catalog catalog) {
-    WrittenCommand command = isNative(current) ? null : load(current).written();
+    WrittenCommand command =
+        isNative(current) ? null : statements.findWritten(current.sql()).orElse(null);
     if (command == null) {
       return current;
     }
@@ -59,16 +63,18 @@ public final class DialectTranslator {
       return current;
     }
     TranslatedStatement statement = load(current);
-    QueryRequest request = current.request();
-    String namespace = request.defaultNamespace();
     return current
-        .withSettings(
-            request
-                .withDialect(SqlDialect.DUCKDB)
-                .withDefaultNamespace(
-                    namespace == null ? null : request.dialect().namespaceOf(namespace)))
+        .withSettings(translateSettings(current.request()))
         .reprint(statement.edited())
         .withDifferences(statement.warnings());
+  }
+
+  /** Returns the request with the dialect and the default namespace of its translation. */
+  static QueryRequest translateSettings(QueryRequest request) {
+    String namespace = request.defaultNamespace();
+    return request
+        .withDialect(SqlDialect.DUCKDB)
+        .withDefaultNamespace(namespace == null ? null : request.dialect().namespaceOf(namespace));
   }
 
   private static boolean isNative(RewrittenRequest current) {

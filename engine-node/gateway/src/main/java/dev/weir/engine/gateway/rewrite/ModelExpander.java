@@ -8,8 +8,8 @@ import dev.weir.contracts.model.SqlModel;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.model.ModelExpansion;
 import dev.weir.engine.analyzer.model.ModelQueries;
+import dev.weir.engine.analyzer.parse.ParsedQueryCache;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
@@ -24,19 +24,19 @@ import java.util.stream.Collectors;
 /** Replaces the models in a request with SQL over their tables. Thread-safe. */
 public final class ModelExpander {
   private final ModelCatalog models;
-  private final StatementParser parser;
+  private final ParsedQueryCache parser;
   private final StatementCache statements;
   private final SessionOpener sessions;
   private final int charsMax;
 
   public ModelExpander(
       ModelCatalog models,
-      StatementParser parser,
+      ParsedQueryCache parser,
       StatementCache statements,
       SessionOpener sessions,
       int charsMax) {
     this.models = models;
-    this.parser = parser.allowing(ModelExpansion.FUNCTIONS);
+    this.parser = parser;
     this.statements = statements;
     this.sessions = sessions;
     this.charsMax = charsMax;
@@ -56,7 +56,8 @@ public final class ModelExpander {
           "models cannot be queried on the Trino cluster " + context.request().cluster(),
           "Choose a DuckDB cluster.");
     }
-    List<ParsedStatement> queries = texts.stream().map(parser::parse).toList();
+    List<ParsedStatement> queries =
+        texts.stream().map(text -> parser.parseAllowing(ModelExpansion.FUNCTIONS, text)).toList();
     Map<String, SqlModel> loaded = new HashMap<>();
     ModelExpansion expansion =
         ModelExpansion.of(

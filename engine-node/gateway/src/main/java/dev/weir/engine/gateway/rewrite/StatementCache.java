@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.parse.ParsedQueryCache;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.dialect.WrittenCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,7 +33,7 @@ public final class StatementCache {
   private final int bytesMax;
 
   /** Empty for a query. */
-  private final LoadingCache<String, Optional<Command>> commands;
+  private final LoadingCache<String, Optional<WrittenCommand>> commands;
 
   public StatementCache(
       CommandRunner runner, ParsedQueryCache queries, int bytesMax, long cacheBytesMax) {
@@ -41,8 +42,8 @@ public final class StatementCache {
     this.commands =
         Caffeine.newBuilder()
             .maximumWeight(cacheBytesMax)
-            .<String, Optional<Command>>weigher((sql, _) -> 2 * sql.length() + ENTRY_BYTES)
-            .build(runner::parse);
+            .<String, Optional<WrittenCommand>>weigher((sql, _) -> 2 * sql.length() + ENTRY_BYTES)
+            .build(sql -> WrittenCommand.parse(sql, runner::parse));
   }
 
   /**
@@ -81,6 +82,11 @@ public final class StatementCache {
 
   /** Like {@link #load(String)}, but returns empty for a query, without parsing it. */
   public Optional<Command> findCommand(String sql) {
+    return findWritten(sql).map(WrittenCommand::command);
+  }
+
+  /** Like {@link #findCommand}, with the parts that depend on the dialect. */
+  Optional<WrittenCommand> findWritten(String sql) {
     return commands.get(sql);
   }
 }

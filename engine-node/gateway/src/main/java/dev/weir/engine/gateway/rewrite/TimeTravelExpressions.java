@@ -108,14 +108,19 @@ public record TimeTravelExpressions(StatementCache statements, SessionOpener ses
         || time.stream().anyMatch(token -> token.kind() == Token.Kind.PARAMETER)) {
       return false;
     }
-    Expr expression = parse(time).root().loneExpression();
+    // The evaluation uses the same cached tree.
+    Expr expression = ((Expr.Call) parse(time).root().loneExpression()).arguments().getFirst();
     return !((expression instanceof Expr.Cast cast ? cast.operand() : expression)
         instanceof Expr.Literal);
   }
 
+  private static String selectMicroseconds(TokenSpan time) {
+    return "SELECT epoch_us((" + time.text() + "))";
+  }
+
   private ParsedStatement parse(TokenSpan time) {
     try {
-      return sessions.parse("SELECT (" + time.text() + ")");
+      return sessions.parse(selectMicroseconds(time));
     } catch (WeirException e) {
       throw invalid("the time in AT is invalid: " + e.getMessage(), e);
     }
@@ -130,14 +135,13 @@ public record TimeTravelExpressions(StatementCache statements, SessionOpener ses
       }
     }
     QueryContext plain = context.withRequest(context.request().withFilters(List.of()));
-    try (SqlSession session =
-        sessions.openEmpty(plain, "SELECT epoch_us(" + time.text() + ") // 1000")) {
+    try (SqlSession session = sessions.openEmpty(plain, selectMicroseconds(time))) {
       try (Statement statement = session.connection().createStatement();
           ResultSet result = statement.executeQuery(session.sql())) {
         if (!result.next() || result.getObject(1) == null) {
           throw invalid("the time in AT is NULL or infinite", null);
         }
-        return "'" + Instant.ofEpochMilli(result.getLong(1)) + "'";
+        return "'" + Instant.ofEpochMilli(result.getLong(1) / 1000) + "'";
       } catch (SQLException e) {
         throw invalid("the time in AT is invalid: " + session.failure(e).getMessage(), e);
       }

@@ -153,7 +153,7 @@ final class AlterParser {
     if (reader.peek(1).isName() && !reader.peek(1).isWordIn(ACTIONS)) {
       reader.accept("ONLY");
     }
-    TableIdentifier name = NameParser.table(reader, "the name of a table or view");
+    TableIdentifier name = NameParser.target(reader, "the name of a table or view");
     Token first = reader.peek();
     TableCommand change = change(reader, name, view);
     if (reader.peek().isSymbol(',')) {

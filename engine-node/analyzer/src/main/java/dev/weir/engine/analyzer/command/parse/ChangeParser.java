@@ -80,7 +80,7 @@ final class ChangeParser {
   /** Parses the name of the table whose rows are changed, which the WITH clause must not hide. */
   static TableIdentifier target(TokenCursor reader, @Nullable With with) {
     Token first = reader.peek();
-    TableIdentifier table = NameParser.table(reader, "the name of the table");
+    TableIdentifier table = NameParser.target(reader, "the name of the table");
     if (with != null
         && !table.hasNamespace()
         && with.names().stream().anyMatch(table.name()::equalsIgnoreCase)) {

@@ -65,12 +65,12 @@ public final class CommandParser {
 
   private CommandParser() {}
 
-  /** Implements {@link CommandRunner#parse}. */
+  /** Returns empty for a query. */
   public static Optional<Command> parse(String sql) {
     return parse(sql, part -> {});
   }
 
-  /** Like {@link #parse(String)}, and reports the parts that depend on the dialect, in order. */
+  /** Implements {@link CommandRunner#parse}. */
   public static Optional<Command> parse(String sql, Consumer<StatementPart> parts) {
     try {
       return parse(new TokenCursor(sql).reportTo(parts));

@@ -48,7 +48,7 @@ final class DataParser {
           "Use INSERT OR REPLACE INTO, or add an ON CONFLICT clause after the rows.");
     }
     reader.expect("INTO");
-    TableIdentifier table = NameParser.table(reader, "the name of the table");
+    TableIdentifier table = NameParser.target(reader, "the name of the table");
     String alias = reader.accept("AS") ? reader.name("an alias") : null;
     Mapping mapping = byName(reader) ? Mapping.BY_NAME : Mapping.BY_POSITION;
     List<String> columns = List.of();

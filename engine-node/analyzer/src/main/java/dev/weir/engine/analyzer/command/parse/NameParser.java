@@ -23,6 +23,14 @@ final class NameParser {
     return name;
   }
 
+  /** Like {@link #table}, for the table to whose columns the statement may assign values. */
+  static TableIdentifier target(TokenCursor reader, String description) {
+    int start = reader.peek().start();
+    TableIdentifier name = table(reader, description);
+    reader.report(StatementPart.Kind.TARGET, start);
+    return name;
+  }
+
   static Namespace namespace(TokenCursor reader) {
     int start = reader.peek().start();
     List<String> levels = reader.levels("the name of a namespace");
