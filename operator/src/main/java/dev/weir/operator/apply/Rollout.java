@@ -6,13 +6,14 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rollout progress of a workload. Immutable.
  *
- * @param desired the desired number of pods
+ * @param desired the desired number of pods, without a surge pod
  * @param existing the number of pods, old and new
  * @param ready the number of ready pods
  * @param updated whether the controller has observed the spec and every pod runs that revision
@@ -26,7 +27,8 @@ public record Rollout(int desired, int existing, int ready, boolean updated) {
 
   /** Returns the progress of a StatefulSet. */
   public static Rollout of(StatefulSet set) {
-    int desired = or(set.getSpec().getReplicas(), 1);
+    boolean surge = hasSurgePod(set);
+    int desired = or(set.getSpec().getReplicas(), 1) - (surge ? 1 : 0);
     StatefulSetStatus status = set.getStatus();
     if (status == null) {
       return new Rollout(desired, 0, 0, false);
@@ -39,7 +41,17 @@ public record Rollout(int desired, int existing, int ready, boolean updated) {
         desired,
         or(status.getReplicas(), 0),
         or(status.getReadyReplicas(), 0),
-        isObserved(set, status.getObservedGeneration()) && oneRevision);
+        isObserved(set, status.getObservedGeneration()) && oneRevision && !surge);
+  }
+
+  /** Returns whether a StatefulSet has an additional pod, which alone runs the current template. */
+  public static boolean hasSurgePod(StatefulSet set) {
+    StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
+    int partition =
+        strategy == null || strategy.getRollingUpdate() == null
+            ? 0
+            : or(strategy.getRollingUpdate().getPartition(), 0);
+    return partition > 0 && or(set.getSpec().getReplicas(), 1) == partition + 1;
   }
 
   /** Returns the progress of a Deployment. */

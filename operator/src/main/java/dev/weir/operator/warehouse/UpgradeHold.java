@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import java.time.Duration;
 
 /**
@@ -24,8 +26,12 @@ public record UpgradeHold(boolean overlap, String awaited) {
 
   /** Returns whether a live workload runs a new pod beside its old pods. */
   public static boolean overlaps(HasMetadata workload) {
-    return workload instanceof Deployment deployment
-        && Integer.valueOf(NEVER_SECONDS).equals(deployment.getSpec().getMinReadySeconds());
+    return switch (workload) {
+      case Deployment deployment ->
+          Integer.valueOf(NEVER_SECONDS).equals(deployment.getSpec().getMinReadySeconds());
+      case StatefulSet set -> Rollout.hasSurgePod(set);
+      default -> false;
+    };
   }
 
   /** Changes the desired workload. It can still be scaled. */
@@ -46,7 +52,20 @@ public record UpgradeHold(boolean overlap, String awaited) {
         deployment.getSpec().setProgressDeadlineSeconds(Integer.MAX_VALUE);
       }
     } else {
-      ((StatefulSet) desired).getSpec().setTemplate(template);
+      StatefulSetSpec set = ((StatefulSet) desired).getSpec();
+      set.setTemplate(template);
+      int replicas = set.getReplicas();
+      if (replicas > 0 && (overlap || overlaps(live))) {
+        // Only the ordinals from the partition on get the template.
+        set.setReplicas(replicas + 1);
+        set.setUpdateStrategy(
+            new StatefulSetUpdateStrategyBuilder()
+                .withNewRollingUpdate()
+                .withPartition(replicas)
+                .endRollingUpdate()
+                .withType("RollingUpdate")
+                .build());
+      }
     }
   }
 

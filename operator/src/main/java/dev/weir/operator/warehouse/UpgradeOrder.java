@@ -92,11 +92,11 @@ public record UpgradeOrder(String image, List<HasMetadata> workloads, Set<String
         return awaited.map(other -> new UpgradeHold(false, other));
       }
     }
-    // A StatefulSet has no spare pod, and a Deployment without pods would start only new ones.
+    // A workload without pods would start only new ones.
     boolean overlap =
         hasImage(live)
             || component.equals(GATEWAY)
-            || (live instanceof Deployment && Rollout.ofWorkload(live).ready() > 0 && !resizing);
+            || (Rollout.ofWorkload(live).ready() > 0 && !resizing);
     return callersOf(component)
         .filter(caller -> !isReplaced(caller))
         .findFirst()
@@ -128,18 +128,19 @@ public record UpgradeOrder(String image, List<HasMetadata> workloads, Set<String
   }
 
   private boolean lacksNewNode(HasMetadata nodes) {
-    return nodes instanceof Deployment
-        && Rollout.ofWorkload(nodes).ready() > 0
-        && !hasReadyNewPod(nodes);
+    return Rollout.ofWorkload(nodes).ready() > 0 && !hasReadyNewPod(nodes);
   }
 
-  /** During an overlap, only the new pod is ready without being available. */
   private boolean hasReadyNewPod(HasMetadata workload) {
     Rollout rollout = Rollout.ofWorkload(workload);
     if (!hasImage(workload) || rollout.ready() == 0) {
       return false;
     }
-    DeploymentStatus status = ((Deployment) workload).getStatus();
+    if (!(workload instanceof Deployment deployment)) {
+      return rollout.updated() || rollout.ready() > rollout.desired();
+    }
+    // During an overlap, only the new pod is ready without being available.
+    DeploymentStatus status = deployment.getStatus();
     return rollout.updated()
         || (workload.getMetadata().getGeneration().equals(status.getObservedGeneration())
             && rollout.ready() > Objects.requireNonNullElse(status.getAvailableReplicas(), 0));

@@ -6,11 +6,13 @@ import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.GoldenYaml;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.warehouse.desired.GoldenState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -291,8 +293,15 @@ class WarehouseIT {
         RunningOperator running = operator(namespace)) {
       create("development", namespace);
       TestingResources.createCluster(client, "replicas", namespace);
+      ComputeCluster persistent =
+          GoldenYaml.in("computecluster", "persistent-cache", ComputeCluster.class);
+      persistent.setMetadata(
+          new ObjectMetaBuilder().withNamespace(namespace).withName("disk").build());
+      client.resource(persistent).create();
+      var sets = client.apps().statefulSets().inNamespace(namespace);
       Eventually.holds(
           () -> {
+            assertThat(sets.withName("disk-compute").isReady()).isTrue();
             assertThat(ready(namespace, "local-gateway")).isEqualTo(1);
             assertThat(ready(namespace, "local-web")).isEqualTo(1);
             assertThat(ready(namespace, "default-compute")).isEqualTo(2);
@@ -306,19 +315,8 @@ class WarehouseIT {
       // Then the other components keep their image
       Eventually.holds(
           () -> {
-            assertThat(
-                    client
-                        .apps()
-                        .statefulSets()
-                        .inNamespace(namespace)
-                        .withName("local-meta")
-                        .get()
-                        .getSpec()
-                        .getTemplate()
-                        .getSpec()
-                        .getContainers()
-                        .getFirst()
-                        .getImage())
+            StatefulSet meta = sets.withName("local-meta").get();
+            assertThat(meta.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
                 .endsWith(":9.9.9");
             Condition reconciling = condition(namespace, "local", "Reconciling");
             assertThat(reconciling.reason()).isEqualTo("RollingUpdate");
@@ -329,7 +327,7 @@ class WarehouseIT {
       assertThat(image(namespace, "local-gateway")).isEqualTo(old);
       assertThat(image(namespace, "local-web")).isEqualTo(old);
 
-      assertThat(podImages(namespace, "compute")).containsExactly(old, old);
+      assertThat(podImages(namespace, "compute")).containsExactly(old, old, old);
 
       // When it becomes ready, but the web servers do not
       kubelet.failPods("local-web");
@@ -340,7 +338,8 @@ class WarehouseIT {
       String next = image(namespace, "local-web");
       assertThat(next).endsWith(":9.9.9");
       assertThat(podImages(namespace, "gateway")).containsExactlyInAnyOrder(old, next);
-      assertThat(podImages(namespace, "compute")).containsExactlyInAnyOrder(old, old, next);
+      assertThat(podImages(namespace, "compute"))
+          .containsExactlyInAnyOrder(old, old, next, old, next);
       assertThat(
               client
                   .resources(ComputeCluster.class)
@@ -356,7 +355,7 @@ class WarehouseIT {
       Eventually.holds(
           () -> {
             assertThat(podImages(namespace, "gateway")).containsExactly(next);
-            assertThat(podImages(namespace, "compute")).containsExactly(next, next);
+            assertThat(podImages(namespace, "compute")).containsExactly(next, next, next);
           });
       assertThat(running.isReady()).isTrue();
       assertThat(events(namespace)).contains("Normal RollingUpdate");
