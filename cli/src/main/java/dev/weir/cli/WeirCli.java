@@ -143,8 +143,14 @@ public final class WeirCli {
   private static int explainUsage(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
     System.err.println(failure.getMessage());
-    CommandLine.UnmatchedArgumentException.printSuggestions(failure, command.getErr());
     CommandSpec spec = command.getCommandSpec();
+    if (failure instanceof CommandLine.UnmatchedArgumentException unknown
+        && unknown.getUnmatched().stream().anyMatch(argument -> argument.matches("--url(=.*)?"))
+        && spec.findOption("--data") != null) {
+      System.err.println("Remove --url: this command works on the data directory in --data.");
+    } else {
+      CommandLine.UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+    }
     System.err.println(
         CommandSuggestions.adapt(
             "See: ./" + spec.qualifiedName() + " --help", spec.root().commandLine()));

@@ -50,6 +50,14 @@ class WeirCliTest {
   }
 
   @Test
+  void shouldRefuseTheRemovedUrlOptionWithItsUpgradeStep() {
+    Run run = run("down", "--data", folder.toString(), "--url", "http://127.0.0.1:1");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err()).contains("Remove --url");
+  }
+
+  @Test
   void shouldRejectAnUnknownOption() {
     Run run = run("sql", "--fromat", "csv", "SELECT 5");
 

@@ -1,5 +1,6 @@
 package dev.weir.crds.table;
 
+import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public final class TableLoads {
         formatOf(source),
         source.rowNumberColumn(),
         source.columns(),
-        source.options(),
+        RemovedFileOption.migrate(source.options()),
         source.sha256());
   }
 

@@ -27,7 +27,9 @@ public final class SchemaChecker {
           "spec.gateway.flightTransactions",
           "delete it, and pass autocommit=True to ADBC's connect() in scripts that never commit",
           "spec.content.calendar",
-          "delete it: a report follows its dashboard, whose spec.calendar sets the time zone");
+          "delete it: a report follows its dashboard, whose spec.calendar sets the time zone",
+          "status.lastCheckTime",
+          "delete it, and read the Ready condition instead");
 
   /** The type of a Kubernetes quantity, which no CRD schema can express. */
   static final String QUANTITY = "quantity";

@@ -1,5 +1,6 @@
 package dev.weir.crds.yaml;
 
+import dev.weir.crds.validation.RemovedOptionRules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -174,6 +175,7 @@ public final class ResourceParser {
     try {
       WeirResource<?, ?> resource = ResourceWriter.MAPPER.treeToValue(tree, kind.type());
       problems.addAll(ResourceValidator.validate(resource));
+      problems.addAll(RemovedOptionRules.check(resource));
       return problems.isEmpty()
           ? Optional.of(new ParsedResource(kind, resource, document.place("")))
           : Optional.empty();

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dev.weir.crds.validation.ResourceValidator;
+import dev.weir.crds.table.TableLoads;
+import dev.weir.crds.table.TableStatus;
+import java.util.Map;
+import java.io.IOException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.chart.ChartType;
@@ -186,6 +191,26 @@ class ResourceParserTest {
     assertThat(ResourceParser.inspect("w.yaml", text).problems())
         .singleElement()
         .satisfies(problem -> assertThat(problem.text()).contains("removed", "autocommit=True"));
+  }
+
+  @Test
+  void shouldRefuseARemovedLoadOptionOnlyInASubmittedResource() throws IOException {
+    String text =
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Table", "metadata": {"name": "t"},
+         "spec": {"warehouseRef": {"name": "w"}, "columns": [{"name": "id", "type": "BIGINT"}],
+           "load": [{"source": "t.csv", "options": {"mode": "append"}}]}}""";
+
+    assertThat(ResourceParser.inspect("t.json", text).problems())
+        .singleElement()
+        .satisfies(
+            problem -> assertThat(problem.text()).contains("removed", "with onConflict=error"));
+    Table stored =
+        ResourceWriter.fromTree(Table.class, ResourceWriter.MAPPER.readTree(text)).orElseThrow();
+    assertThat(ResourceValidator.validate(stored)).isEmpty();
+    TableStatus empty = ResourceWriter.MAPPER.readValue("{}", TableStatus.class);
+    assertThat(TableLoads.pending(stored.getSpec(), empty).getFirst().options())
+        .isEqualTo(Map.of("onConflict", "error"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.weir.apply;
 
+import dev.weir.contracts.upload.RemovedFileOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
@@ -122,7 +123,7 @@ final class StreamSettingsJson {
     if (bucket.glob() != null) {
       to.put("glob", bucket.glob());
     }
-    bucket.options().forEach((name, value) -> to.withObjectProperty("options").put(name, value));
+    RemovedFileOption.migrate(bucket.options()).forEach((name, value) -> to.withObjectProperty("options").put(name, value));
     if (bucket.format() != null) {
       to.withObjectProperty("options")
           .put("format", bucket.format().name().toLowerCase(Locale.ROOT));

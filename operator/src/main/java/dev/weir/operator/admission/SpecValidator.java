@@ -1,5 +1,7 @@
 package dev.weir.operator.admission;
 
+import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.RemovedOptionRules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.WeirResource;
@@ -62,17 +64,29 @@ public final class SpecValidator {
     if (!isWatched(resource.namespaceOrDefault())) {
       return Verdict.ALLOWED; // another operator manages this namespace
     }
-    Optional<String> labels =
+    Optional<? extends WeirResource<?, ?>> old =
         Optional.ofNullable(request.old())
-            .flatMap(old -> ResourceWriter.fromTree(request.kind().type(), old))
-            .flatMap(old -> PodProblems.findAddedLabels(resource, old));
-    if (labels.isPresent()) {
-      return Verdict.refused(labels.get());
+            .flatMap(stored -> ResourceWriter.fromTree(request.kind().type(), stored));
+    Optional<String> added =
+        old.flatMap(stored -> PodProblems.findAddedLabels(resource, stored))
+            .or(() -> findAddedOption(resource, old));
+    if (added.isPresent()) {
+      return Verdict.refused(added.get());
     }
     return check(resource)
         .withWarnings(UnimplementedField.warnings(resource))
         .withWarnings(
             ResourceValidator.listRoundedThresholds(request.kind(), (ObjectNode) request.object()));
+  }
+
+  /** Describes a removed load option, unless the stored resource already has it. */
+  private static Optional<String> findAddedOption(
+      WeirResource<?, ?> resource, Optional<? extends WeirResource<?, ?>> old) {
+    List<Problem> stored = old.map(RemovedOptionRules::check).orElse(List.of());
+    return RemovedOptionRules.check(resource).stream()
+        .filter(problem -> !stored.contains(problem))
+        .map(Problem::text)
+        .findFirst();
   }
 
   private Verdict check(WeirResource<?, ?> resource) {

@@ -63,7 +63,7 @@ public final class BackupResource {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "This server does not support the requested backup format.",
-          "Use the CLI of the server's release.");
+          "Use the CLI of the server's release, which sends format=2.");
     }
     StreamingOutput zip = out -> BackupSnapshotWriter.write(node.get(), out);
     return Response.ok(zip, ZIP).build();

@@ -175,6 +175,7 @@ class BucketStreamIT {
           {"bucket": {"prefix": "x", "table": "t", "glob": "a/*.csv"}}       | bucket.glob
           {"bucket": {"prefix": "x", "table": "t", "options": {"loadId": "a"}}} | does not accept
           {"bucket": {"prefix": "x", "table": "t", "options": {"a) --": "a"}}}  | unknown option
+          {"bucket": {"prefix": "x", "table": "t", "options": {"rejects": "fail"}}} | rejects has been removed
           {"bucket": {"prefix": "x"}}                                        | bucket.table
           {"kafka": {"bootstrapServers": ["u:hunter2@h:1"], "topic": "t"}}   | invalid address
           {"kafka": {"bootstrapServers": [null]}}                            | is not valid

@@ -228,6 +228,8 @@ class SubscriptionIT {
     assertThat(
             ok(access.user.post("/api/v1/reporting/chart-values", values)).at("/1/highest").asInt())
         .isEqualTo(20);
+    assertThat(access.user.post("/api/v1/reporting/chart-values", "{\"timeZone\": \"UTC\"}").body())
+        .contains("has been removed", "calendar of its dashboard");
 
     // And the report's filters apply to the condition, whose column must exist
     String filtered = TestingAccess.report(CHART + ", \"filters\": {\"person\": \"Ada\"}", mail);

@@ -2,6 +2,7 @@ package dev.weir.server.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.crds.connection.Connection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,6 +33,20 @@ class ResourceStoreTest {
 
     assertThat(store.put(table(2), null)).isEqualTo(ResourceStore.Outcome.configured);
     assertThat(store.find(KEY).orElseThrow().generation()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldOpenAResourceWithARemovedStatusField() throws Exception {
+    Files.writeString(
+        folder.resolve("Connection.default.shop.json"),
+        """
+        {"document": {"apiVersion": "weir.dev/v1alpha1", "kind": "Connection",
+          "metadata": {"name": "shop", "namespace": "default", "generation": 1},
+          "status": {"tables": 4, "lastCheckTime": "2026-01-01T00:00:00Z"}}}""");
+
+    StoredResource stored = new ResourceStore(folder).list().getFirst();
+
+    assertThat(((Connection) StandaloneReconciler.typed(stored)).getStatus().tables()).isEqualTo(4);
   }
 
   @Test

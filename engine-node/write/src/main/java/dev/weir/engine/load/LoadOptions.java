@@ -1,5 +1,6 @@
 package dev.weir.engine.load;
 
+import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.upload.FileOption;
@@ -89,7 +90,7 @@ public record LoadOptions(
     Map<FileOption, String> text = new EnumMap<>(FileOption.class);
     for (Map.Entry<String, String> given : options.entrySet()) {
       String value = given.getValue();
-      FileOption option = option(given.getKey(), tool);
+      FileOption option = option(given.getKey(), value, tool);
       switch (option) {
         case FORMAT -> format = format(value);
         case ON_CONFLICT -> replace = choice(option.name(tool), value, "error", "replace");
@@ -127,7 +128,13 @@ public record LoadOptions(
     return hivePartitioning ? PartitionValues.of(file) : List.of();
   }
 
-  private static FileOption option(String name, FileOption.Tool tool) {
+  private static FileOption option(String name, String value, FileOption.Tool tool) {
+    if (RemovedFileOption.find(name).orElse(null) instanceof RemovedFileOption removed) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the option " + name + " has been removed",
+          removed.upgradeStep(value, tool));
+    }
     FileOption other = ALIASES.get(name.toLowerCase(Locale.ROOT));
     return other != null ? other : FileOption.find(name).orElseThrow(() -> unknown(name, tool));
   }

@@ -135,7 +135,7 @@ public enum FileOption {
     return Stream.of(values()).filter(option -> normalize(option.name()).equals(plain)).findFirst();
   }
 
-  private static String normalize(String name) {
+  static String normalize(String name) {
     return name.replaceAll("[-_]", "").toUpperCase(Locale.ROOT);
   }
 

@@ -1,5 +1,7 @@
 package dev.weir.web.server.error;
 
+import dev.weir.web.api.report.ChartValuesRequest;
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -22,6 +24,16 @@ final class JsonFailures {
   private JsonFailures() {}
 
   static WeirException toWeir(JsonProcessingException failure) {
+    if (failure instanceof UnrecognizedPropertyException unknown
+        && unknown.getReferringClass() == ChartValuesRequest.class
+        && Set.of("calendar", "timeZone").contains(unknown.getPropertyName())) {
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The field '" + path(unknown) + "' has been removed.",
+          "Delete it. A report uses the calendar of its dashboard, or the warehouse's.",
+          position(failure),
+          failure);
+    }
     if (failure instanceof UnrecognizedPropertyException unknown) {
       return new WeirException(
           ErrorCode.BAD_REQUEST,

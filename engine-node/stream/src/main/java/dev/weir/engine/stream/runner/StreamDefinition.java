@@ -150,6 +150,18 @@ record StreamDefinition(
         : this;
   }
 
+  /** Returns a stored definition without the load options that have been removed since. */
+  StreamDefinition withMigratedOptions() {
+    if (current == null) {
+      return this;
+    }
+    StreamSettings settings = current.settings().withMigratedOptions();
+    Epoch migrated =
+        new Epoch(
+            current.id(), current.installation(), settings, current.connection(), current.halt());
+    return new StreamDefinition(name, tenant, owner, revision, migrated, retired);
+  }
+
   StreamDefinition released(String id) {
     List<Epoch> remaining = retired.stream().filter(epoch -> !epoch.id().equals(id)).toList();
     return new StreamDefinition(name, tenant, owner, revision, current, remaining);

@@ -54,12 +54,12 @@ final class StreamRecords {
 
   List<StreamDefinition> list() {
     return records.list(DEFINITION).stream()
-        .map(entry -> read(entry, StreamDefinition.class))
+        .map(StreamRecords::readDefinition)
         .toList();
   }
 
   Optional<StreamDefinition> find(String name) {
-    return records.find(DEFINITION, name).map(entry -> read(entry, StreamDefinition.class));
+    return records.find(DEFINITION, name).map(StreamRecords::readDefinition);
   }
 
   /**
@@ -74,7 +74,7 @@ final class StreamRecords {
 
   private boolean updateOnce(String name, UnaryOperator<Optional<StreamDefinition>> change) {
     Optional<MetaRecords.Entry> entry = records.find(DEFINITION, name);
-    Optional<StreamDefinition> before = entry.map(found -> read(found, StreamDefinition.class));
+    Optional<StreamDefinition> before = entry.map(StreamRecords::readDefinition);
     Optional<StreamDefinition> after =
         change.apply(before).filter(next -> next.current() != null || !next.retired().isEmpty());
     if (after.equals(before)) {
@@ -148,6 +148,10 @@ final class StreamRecords {
         .takeWhile(Optional::isPresent)
         .map(Optional::orElseThrow)
         .toList();
+  }
+
+  static StreamDefinition readDefinition(MetaRecords.Entry entry) {
+    return read(entry, StreamDefinition.class).withMigratedOptions();
   }
 
   private static <T> T read(MetaRecords.Entry entry, Class<T> type) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.source;
 
+import dev.weir.contracts.upload.RemovedFileOption;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -80,6 +81,23 @@ public record StreamSettings(
     } else {
       Objects.requireNonNull(bucket).check();
     }
+  }
+
+  /** Returns stored settings in which each {@link RemovedFileOption} is replaced. */
+  public StreamSettings withMigratedOptions() {
+    if (bucket == null) {
+      return this;
+    }
+    BucketSettings migrated =
+        new BucketSettings(
+            bucket.prefix(),
+            bucket.glob(),
+            RemovedFileOption.migrate(bucket.options()),
+            bucket.pollIntervalSeconds(),
+            bucket.table(),
+            bucket.connection(),
+            bucket.maxRejectedPercent());
+    return new StreamSettings(kafka, postgres, migrated, cluster, suspend, resync);
   }
 
   /** Returns the name of the source's field: kafka, postgres or bucket. */
