@@ -160,7 +160,6 @@ class ProposalsIT {
     String draft = open(user, label);
     assertThat(read(user, draft).path("spec").has("folder")).isFalse();
     if (kind.equals("Report")) {
-      assertThat(read(user, draft).at("/spec/suspend").asBoolean()).isTrue();
       assertError(user.post(path(draft) + "/run", "{}"), "BAD_REQUEST", "cannot be sent");
     } else {
       assertThat(read(user, draft).path("spec").has("schedule")).isFalse();

@@ -102,9 +102,7 @@ public final class DraftService {
     ObjectNode spec = resource.withObjectProperty("spec");
     spec.put("title", draftTitle(source.summary().title()));
     spec.remove(omittedFields(type)).remove("grants");
-    if (type == ContentKind.REPORT) {
-      spec.put("suspend", true);
-    } else {
+    if (type != ContentKind.REPORT) {
       spec.put("visibility", "Private");
     }
     writers.get(type).put(caller, draft.text(), resource.toString(), OptionalLong.of(0));
@@ -163,7 +161,7 @@ public final class DraftService {
 
   /**
    * Returns the fields that a draft starts without, and proposes only if it sets them. The members
-   * of a folder can view its private objects, and a notebook cannot be suspended like a report.
+   * of a folder can view its private objects, and the stored drafts of notebooks have no triggers.
    */
   private static List<String> omittedFields(ContentKind kind) {
     return kind == ContentKind.NOTEBOOK

@@ -237,9 +237,9 @@ public final class ContentRepository {
                   connection,
                   "UPDATE content SET title = ?, folder = ?, parts = ?, resource = ?, version = ?,"
                       + " updated_at = ?, readers = ?, editors = ?, authors = ?, authored_at = ?,"
-                      + " uid = ?, declared = ?, refs = ?"
+                      + " declared = ?, refs = ?"
                       + BY_KEY
-                      + " AND version = ? AND (uid = ? OR uid IS NULL)",
+                      + " AND version = ? AND uid = ?",
                   content.summary().title(),
                   content.summary().folder(),
                   content.summary().parts(),
@@ -250,7 +250,6 @@ public final class ContentRepository {
                   content.summary().sharing().editorsColumn(),
                   lines(content.summary().authorship().userIds()),
                   content.summary().authorship().epochMillis(),
-                  content.summary().id(),
                   content.summary().identity().declaredColumn(),
                   content.summary().identity().referencesColumn(),
                   key.tenant(),
