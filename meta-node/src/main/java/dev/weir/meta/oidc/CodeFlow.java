@@ -244,7 +244,8 @@ public final class CodeFlow {
       throw new WeirException(
           ErrorCode.SCOPE_REFUSED,
           "The identity provider refused the default scopes: " + cause + ".",
-          "Start the sign-in again without them. To avoid this step, ask an administrator to allow"
+          "Start the sign-in again without them (in the REST API, with restartable=false). To avoid"
+              + " this step, ask an administrator to allow"
               + " the client the scopes 'profile' and 'email', or to list 'openid' in"
               + " spec.auth.oidc.scopes.");
     }

@@ -92,9 +92,9 @@ class KeycloakIT {
         refuseScopes(browser, TestingBrowser.location(browser.get(uri("/api/v1/oidc/start"))));
     assertThat(refuseScopes(browser, restarted)).hasPath("/login");
 
-    // A client of an earlier release cannot restart.
+    // A REST client restarts explicitly.
     String loopback = "{\"redirectUri\": \"http://127.0.0.1:7499/callback\"}";
-    assertThat(browser.call("POST", uri("/api/v1/oidc/authorizations"), loopback).body())
+    assertThat(browser.call("POST", uri("/api/v1/oidc/authorizations?restartable=false"), loopback).body())
         .contains("scope=openid")
         .doesNotContain("profile");
 

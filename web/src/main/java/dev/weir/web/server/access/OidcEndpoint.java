@@ -139,9 +139,9 @@ public class OidcEndpoint {
   public OidcAuthorizationResponse authorize(
       @Parameter(
               description =
-                  "Also requests the default scopes. After the error SCOPE_REFUSED, start again without this parameter.")
+                  "Whether to request the default scopes. After the error SCOPE_REFUSED, start again with false.")
           @QueryParam("restartable")
-          @DefaultValue("false")
+          @DefaultValue("true")
           boolean restartable,
       @RequestBody(required = true) OidcAuthorizationRequest request) {
     return signOn.beginOnLoopback(request, restartable);
