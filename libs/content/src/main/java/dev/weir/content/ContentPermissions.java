@@ -31,18 +31,10 @@ public final class ContentPermissions {
     if (summary.isHiddenFrom(caller)) {
       throw ContentWriter.notFound(summary.key());
     }
-    boolean recreated =
-        summary.sharing().grants().stream()
-            .anyMatch(grant -> !grant.user() && caller.roles().contains(grant.name()));
     throw new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "The " + summary.key().kind().label() + " is not shared with you.",
-        recreated
-            ? "The object was shared with a deleted role that had the same name as your role. "
-                + "Ask "
-                + summary.owner()
-                + " to remove the role from the object's grants and add it again."
-            : "Ask the object's owner, " + summary.owner() + ", or an administrator for access.");
+        "Ask the object's owner, " + summary.owner() + ", or an administrator for access.");
   }
 
   /**

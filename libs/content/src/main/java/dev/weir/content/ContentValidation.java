@@ -35,7 +35,7 @@ public record ContentValidation(
         switch (visibility) {
           case PRIVATE -> Sharing.Audience.PRIVATE;
           case EVERYONE -> Sharing.Audience.EVERYONE;
-          case null -> grants.isEmpty() ? Sharing.Audience.EVERYONE : Sharing.Audience.RESTRICTED;
+          case null -> grants.isEmpty() ? Sharing.Audience.EVERYONE : Sharing.Audience.PRIVATE;
         };
     return new Sharing(audience, grants.stream().map(ContentValidation::grant).toList());
   }

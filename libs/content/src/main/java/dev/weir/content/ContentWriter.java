@@ -333,8 +333,17 @@ public final class ContentWriter {
             && old.map(stored -> ResourceDocument.read(stored.resource()).at("/metadata/uid"))
                 .filter(submitted.at("/metadata/uid")::equals)
                 .isPresent();
-    boolean stated = reverts || submitted.path("spec").has("visibility");
+    // Grants without a visibility are private, and may replace a resource of the same form.
+    boolean sameForm =
+        validation.sharing().audience() == Sharing.Audience.PRIVATE
+            && old.filter(stored -> !hasVisibility(ResourceDocument.read(stored.resource())))
+                .isPresent();
+    boolean stated = reverts || sameForm || hasVisibility(submitted);
     summary.ifPresent(before -> ContentPermissions.checkVisibilityStated(before, stated));
+  }
+
+  private static boolean hasVisibility(ObjectNode resource) {
+    return resource.path("spec").has("visibility");
   }
 
   private static void checkVersion(

@@ -157,7 +157,7 @@ class DelegatedAccessIT {
         "DROP ROLE #", "CREATE ROLE #", "GRANT SELECT ON # TO ROLE #", "GRANT ROLE # TO USER #");
     access.put(access.admin, "Dashboard", "#", spec.replace("person", "id"));
 
-    assertThat(access.user.get(path).statusCode()).isEqualTo(403);
+    assertThat(access.user.get(path).statusCode()).isEqualTo(404);
     assertThat(guest.get(path).statusCode()).isEqualTo(401);
     JsonNode listed = ok(access.admin.get(path + "/guests")).get(0);
     assertThat(listed.path("active").asBoolean()).isFalse();

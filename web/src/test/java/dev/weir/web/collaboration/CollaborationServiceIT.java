@@ -210,16 +210,16 @@ class CollaborationServiceIT {
       assertThat(stored(two, "ours")).contains(grants);
     }
     assertRejected(
-        ErrorCode.PERMISSION_DENIED,
+        ErrorCode.RESOURCE_NOT_FOUND,
         () -> one.content().notebooks().collaboration().join(participant(warehouse.eve()), "ours"));
     assertRejected(
-        ErrorCode.PERMISSION_DENIED,
+        ErrorCode.RESOURCE_NOT_FOUND,
         () -> one.content().notebooks().readResults(warehouse.eve(), "ours", null));
     assertRejected(
-        ErrorCode.PERMISSION_DENIED,
+        ErrorCode.RESOURCE_NOT_FOUND,
         () -> one.content().notebooks().readRun(warehouse.eve(), "ours"));
     NotebookCommentService comments = one.content().notebooks().comments();
-    assertRejected(ErrorCode.PERMISSION_DENIED, () -> comments.list(warehouse.eve(), "ours"));
+    assertRejected(ErrorCode.RESOURCE_NOT_FOUND, () -> comments.list(warehouse.eve(), "ours"));
     assertRejected(
         ErrorCode.BAD_REQUEST,
         () -> comments.add(warehouse.ada(), "ours", new CommentRequest("intro", "@eve?", null)));

@@ -54,14 +54,16 @@ class SharedDashboardIT {
     assertThat(dashboards().read(bob, "on-time").editable()).isFalse();
     assertThat(dashboards().list(eve)).isEmpty();
     assertThatThrownBy(() -> dashboards().read(eve, "on-time"))
-        .hasMessageContaining("not shared with you");
+        .hasMessageContaining("There is no dashboard");
     assertThatThrownBy(() -> dashboards().listVersions(eve, "on-time"))
-        .hasMessageContaining("not shared with you");
+        .hasMessageContaining("There is no dashboard");
     assertThatThrownBy(
             () -> node.content().dashboards().charts().read(eve, "on-time", "total", null))
-        .hasMessageContaining("not shared with you");
+        .hasMessageContaining("There is no dashboard");
     assertThat(node.library().search().search(eve, "time", 10)).isEmpty();
     assertThat(node.library().home().read(eve).recent()).isEmpty();
+    assertThatThrownBy(() -> put(ada, TestingDashboards.onTime("Without grants")))
+        .hasMessageContaining("spec.visibility: missing");
   }
 
   @Test

@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The users and roles that may view and edit an object, in addition to its owner and
  * administrators.
  *
- * <p>It is stored in the columns {@code readers} and {@code editors}, one entry a line. Earlier
- * releases read every line as a role ID, and no lines as "all users". Entries for users and for the
- * audience therefore start with a control character, which no role ID does: such a release denies
- * access to a private object instead of publishing it.
+ * <p>It is stored in the columns {@code readers} and {@code editors}, one entry a line. Entries for
+ * users and for the audience start with a control character, which no role ID does. Entries without
+ * an audience are private, and NULL means all users.
  *
  * @param grants at most one for each user and role
  */
@@ -34,8 +33,6 @@ public record Sharing(Audience audience, List<Grant> grants) {
   public enum Audience {
     /** They may view the object. */
     EVERYONE,
-    /** They are told that the object is not shared with them. */
-    RESTRICTED,
     /** They are told that the object does not exist. */
     PRIVATE
   }
@@ -117,7 +114,7 @@ public record Sharing(Audience audience, List<Grant> grants) {
       return OPEN;
     }
     List<String> editorLines = editors == null ? List.of() : List.of(editors.split("\n"));
-    Audience audience = Audience.RESTRICTED;
+    Audience audience = Audience.PRIVATE;
     List<Grant> grants = new ArrayList<>();
     for (String line : List.of(readers.split("\n"))) {
       switch (line) {
@@ -137,14 +134,9 @@ public record Sharing(Audience audience, List<Grant> grants) {
     if (equals(OPEN)) {
       return null;
     }
-    Stream<String> audienceLine =
-        switch (audience) {
-          case PRIVATE -> Stream.of(PRIVATE_LINE);
-          case EVERYONE -> Stream.of(EVERYONE_LINE);
-          case RESTRICTED -> Stream.empty();
-        };
+    String audienceLine = audience == Audience.PRIVATE ? PRIVATE_LINE : EVERYONE_LINE;
     return String.join(
-        "\n", Stream.concat(grants.stream().map(Grant::line), audienceLine).toList());
+        "\n", Stream.concat(grants.stream().map(Grant::line), Stream.of(audienceLine)).toList());
   }
 
   public @Nullable String editorsColumn() {

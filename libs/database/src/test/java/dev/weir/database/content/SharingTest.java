@@ -21,7 +21,6 @@ class SharingTest {
             Sharing.OPEN,
             new Sharing(Audience.PRIVATE, List.of()),
             new Sharing(Audience.PRIVATE, GRANTS),
-            new Sharing(Audience.RESTRICTED, GRANTS),
             new Sharing(Audience.EVERYONE, GRANTS))) {
       assertThat(Sharing.parse(sharing.readersColumn(), sharing.editorsColumn()))
           .isEqualTo(sharing);
@@ -33,20 +32,8 @@ class SharingTest {
     assertThat(Sharing.parse("a\nb\na", "a"))
         .isEqualTo(
             new Sharing(
-                Audience.RESTRICTED,
+                Audience.PRIVATE,
                 List.of(new Grant(false, "a", true), new Grant(false, "b", false))));
-  }
-
-  @Test
-  void shouldMakeAnEarlierReleaseDenyAccessToAPrivateObject() {
-    // Given that it admits all users if the column is NULL, and otherwise the roles on its lines
-    Sharing draft = new Sharing(Audience.PRIVATE, List.of());
-    Sharing forBob = new Sharing(Audience.PRIVATE, List.of(new Grant(true, "bob", true)));
-
-    // Then no line is a possible role ID
-    for (Sharing sharing : List.of(draft, forBob)) {
-      assertThat(sharing.readersColumn().split("\n")).allMatch(line -> Ids.name(line).isEmpty());
-    }
   }
 
   @Test

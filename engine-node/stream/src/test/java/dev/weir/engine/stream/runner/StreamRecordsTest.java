@@ -2,7 +2,7 @@ package dev.weir.engine.stream.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.meta.MetaRecords;
+import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.bucket.BucketCopy;
 import dev.weir.engine.stream.source.BucketSettings;
 import java.util.Map;
