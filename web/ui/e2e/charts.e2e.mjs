@@ -133,7 +133,7 @@ describe('chart options', () => {
     assert.deepEqual(await totals(), expected);
 
     const csv = (await api(`dashboards/${slug}/charts/pivot/csv`, 'POST', {})).text;
-    assert.match(csv, /^origin,destination,month,flights,delay,_grouping\r\n/);
+    assert.match(csv, /^origin,destination,month,flights,delay,_grouping,incomplete_through\r\n/);
     assert.match(csv, /\nTotal,Total,Total,/);
 
     await card('shares').getByRole('img').focus();

@@ -59,7 +59,6 @@ export interface ChartRequest {
   asOf?: string | null;
   refresh?: boolean;
   rowsMax?: number;
-  markIncomplete?: boolean;
 }
 export const loadChartData = (slug: string, chart: string, body: ChartRequest, signal?: AbortSignal) =>
   call('POST /dashboards/{slug}/charts/{chart}/data', { path: { slug, chart }, body, signal });

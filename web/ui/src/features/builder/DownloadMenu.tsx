@@ -19,7 +19,7 @@ export function DownloadMenu({ spec, data, context }: DownloadMenuProps) {
   const download = useDownload();
   const save = async (type: (typeof FILES)[number]) => {
     const files = await import('../charts/download.ts');
-    const request = { ...requestOf(spec, context), markIncomplete: true };
+    const request = requestOf(spec, context);
     if (type === 'PNG' || type === 'SVG') await files.saveChart(type, spec, data);
     else files.saveRows(type, spec, await structuredApi.file(type, request, spec.title));
   };

@@ -16,7 +16,6 @@ export function useChartRows(chart: ChartSpec, context: QueryContext) {
     ...requestOf(chart, context),
     rowsMax: rowsToRender(chart),
     ...(chart.structuredQuery?.dimensions?.some(isPeriod) && { chartType: chart.type }),
-    ...(chart.structuredQuery && { markIncomplete: true }),
   };
   return useQuery({
     queryKey: ['structured', 'rows', request],

@@ -18,10 +18,7 @@ export interface ChartResult {
 }
 
 /** Returns the fields of a request for rows that are rendered. */
-export const renderOptions = (chart: ChartSpec) => ({
-  rowsMax: rowsToRender(chart),
-  ...(chart.structuredQuery && { markIncomplete: true }),
-});
+export const renderOptions = (chart: ChartSpec) => ({ rowsMax: rowsToRender(chart) });
 
 /** Returns the query options (cache key and fetch function) for the data of one chart. */
 export function chartQuery(chart: ChartSpec, context: ChartContext, refresh: () => boolean = () => false) {

@@ -8,10 +8,7 @@ import { isFiltered, missingFilters, requestOf, requiredFilters } from './view.t
 
 /** All rows of a chart's query as a file, including those that the chart omits. */
 export const loadRowsFile = (type: 'CSV' | 'Excel', chart: ChartSpec, context: ChartContext) =>
-  (type === 'CSV' ? loadChartCsv : loadWorkbook)(context.slug, chart.name, {
-    ...requestOf(chart, context),
-    markIncomplete: true,
-  });
+  (type === 'CSV' ? loadChartCsv : loadWorkbook)(context.slug, chart.name, requestOf(chart, context));
 
 /** Loads the data of one chart. The previous result remains while a request with new filters is pending. */
 export function useChartData(chart: ChartSpec, context: ChartContext) {

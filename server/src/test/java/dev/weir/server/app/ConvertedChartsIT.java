@@ -5,6 +5,10 @@ import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.content.query.CompiledQuery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -511,6 +515,17 @@ class ConvertedChartsIT {
     return new ArrayList<>(shuffled.subList(0, count));
   }
 
+  /** Returns the rows without the marks of incomplete periods, which converted SQL lacks. */
+  private static String withoutMarkers(QueryHandle query) {
+    List<String> names = query.status().columns().stream().map(ResultColumn::name).toList();
+    int marker = names.indexOf(CompiledQuery.INCOMPLETE);
+    return InternalJson.readTree(JsonMappers.STRICT, json(query))
+        .valueStream()
+        .map(row -> row.valueStream().limit(marker < 0 ? names.size() : marker).toList())
+        .toList()
+        .toString();
+  }
+
   private static Result run(
       LoadedDashboard dashboard,
       String chart,
@@ -522,7 +537,7 @@ class ConvertedChartsIT {
             .chart(chart);
     QueryHandle query = local.run(prepared.request());
     return new Result(
-        json(query),
+        withoutMarkers(query),
         ChartRemarks.of(prepared, query.status()),
         prepared.findings(query.status()).all().stream()
             .filter(finding -> finding.notice().isPresent())

@@ -124,7 +124,7 @@ class ModelsIT {
         .isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state IS DISTINCT FROM 'TX'"));
     JsonNode february =
         rows("months/data", "{`filters`: {`day`: {`min`: `2024-02-01`, `max`: `2024-02-29`}}}");
-    assertThat(february.toString()).endsWith(",29,31]]");
+    assertThat(february.toString()).endsWith(",29,31,null,null]]");
 
     String month =
         "{`chart`: `months`, `mark`: {`values`: {`ordered`: " + february.at("/0/0") + "}}}";

@@ -110,9 +110,9 @@ class UnsavedChartsIT {
     assertThat(drawn.at("/columns/2/name").asText()).isEqualTo("_incomplete");
     JsonNode plain = ok(post(admin, "data", "{" + months + "}"));
     assertThat(plain.path("rows")).extracting(row -> row.path(1).asInt()).containsExactly(12, 1);
-    assertThat(plain.path("columns")).hasSize(2);
-    assertThat(plain.at("/notices/0").asText()).contains("may be incomplete", "markIncomplete");
-    assertThat(drawn.path("notices")).isEmpty();
+    assertThat(plain.path("columns")).isEqualTo(drawn.path("columns"));
+    assertThat(post(admin, "data", "{" + months + ", `markIncomplete`: false}").body())
+        .contains("always marked", "Delete the field");
     assertThat(
             ok(post(
                     admin,
@@ -146,11 +146,11 @@ class UnsavedChartsIT {
     String charts = "`charts`: [{`name`: `c`, `type`: `Table`, `structuredQuery`: " + query + "}]";
     String chart =
         access.put(admin, "Dashboard", "#-sales", charts.replace('`', '"')) + "/charts/c/";
-    String weeks = "{\"grain\": \"Week\", \"markIncomplete\": true}";
+    String weeks = "{\"grain\": \"Week\"}";
     String changed = "Compared with the previous week instead of 3 months earlier.";
 
-    assertThat(ok(post(admin, "data", "{`query`: " + query + "}")).at("/notices/0").asText())
-        .contains("compared with an equal part", "data begins");
+    assertThat(ok(post(admin, "data", "{`query`: " + query + "}")).findValuesAsText("name"))
+        .contains("_incomplete", "_begins");
     assertThat(admin.post(chart + "csv", "{}").body()).contains("data_begins", "2024-01-10");
     String withoutPeriod =
         "{`query`: {`table`: `#_sales`, `measures`: [{`aggregate`: `Count`, `calculation`: `Change`}]}}";
@@ -176,22 +176,19 @@ class UnsavedChartsIT {
     String charts = "`charts`: [{`name`: `c`, `type`: `Table`, `structuredQuery`: " + query + "}]";
     String chart =
         access.put(admin, "Dashboard", "#-sales", charts.replace('`', '"')) + "/charts/c/";
-    String marked = "{\"markIncomplete\": true}";
-    String lastDay = ok(admin.post(chart + "data", marked)).at("/rows/0/2").asText();
+    String lastDay = ok(admin.post(chart + "data", "{}")).at("/rows/0/2").asText();
 
     assertThat(lastDay).isEqualTo("2024-03-15");
-    assertThat(admin.post(chart + "csv", marked).body())
+    assertThat(admin.post(chart + "csv", "{}").body())
         .contains(",incomplete_through\r\n", "," + lastDay)
-        .isEqualTo(post(admin, "csv", "{`markIncomplete`: true, `query`: " + query + "}").body());
-    assertThat(admin.post(chart + "csv", "{}").body()).doesNotContain("incomplete");
-    assertThat(firstNote(chart, "{}")).contains("may be incomplete");
-    assertThat(noticeOf(admin.post(chart + "csv", marked))).isNull();
-    assertThat(noticeOf(admin.post(chart + "csv", "{}"))).isEqualTo(firstNote(chart, "{}"));
-    String unmarked = "{`query`: " + query + "}";
-    assertThat(noticeOf(post(admin, "csv?title=%C3%A9%0D%0A%25", unmarked)))
+        .isEqualTo(post(admin, "csv", "{`query`: " + query + "}").body());
+    assertThat(noticeOf(admin.post(chart + "csv", "{}"))).isNull();
+    String withNotice =
+        "{`query`: {`table`: `#_sales`, `measures`: [{`aggregate`: `Count`, `calculation`: `Change`}]}}";
+    assertThat(noticeOf(post(admin, "csv?title=%C3%A9%0D%0A%25", withNotice)))
         .startsWith("%C3%A9%0D%0A%25: ")
-        .contains("may be incomplete");
-    assertThat(noticeOf(post(admin, "csv?title=" + "%E2%82%AC".repeat(200), unmarked)))
+        .contains("needs a date range");
+    assertThat(noticeOf(post(admin, "csv?title=" + "%E2%82%AC".repeat(200), withNotice)))
         .startsWith("Some notices do not fit");
   }
 

@@ -24,11 +24,6 @@ import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
-  private static final String UNMARKED_PERIODS =
-      CompiledQuery.INCOMPLETE_PERIODS + " Set 'markIncomplete' in the request to mark them.";
-  private static final String EQUAL_PARTS =
-      "An incomplete period is compared with an equal part of the earlier one, but a comparison is not shortened if the data begins partway through the earlier period. Set 'markIncomplete' in the request to see which periods are affected.";
-
   private ChartRunner() {}
 
   /**
@@ -64,7 +59,7 @@ final class ChartRunner {
         result,
         Math.toIntExact(query.rowsMax()),
         totalRows,
-        remarks(chart, result.status()),
+        ChartRemarks.of(chart, result.status()),
         query.caller(),
         names);
   }
@@ -76,22 +71,6 @@ final class ChartRunner {
         ? GuestColumns.redact(
             query.caller(), JsonMappers.STRICT.valueToTree(definition), query.sql())
         : GuestColumns.UNCHANGED;
-  }
-
-  private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {
-    ChartRemarks remarks = ChartRemarks.of(chart, status);
-    PreparedChart.Structured structured = chart.structured();
-    if (structured == null
-        || status.columns().stream()
-            .anyMatch(column -> column.name().equals(CompiledQuery.INCOMPLETE))) {
-      return remarks;
-    }
-    if (structured.compiled().comparesEqualParts()) {
-      return remarks.withNotice(EQUAL_PARTS);
-    }
-    return QueryCompiler.groupsByPeriod(structured.query())
-        ? remarks.withNotice(UNMARKED_PERIODS)
-        : remarks;
   }
 
   /** Returns the request that {@link #run} sends. */

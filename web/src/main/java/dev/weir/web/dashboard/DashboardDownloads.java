@@ -82,7 +82,7 @@ public final class DashboardDownloads {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
     DashboardView view = compiler.view(caller, dashboard, request);
-    PreparedChart prepared = view.chartForFile(name);
+    PreparedChart prepared = view.chartForDownload(name);
     return write(
         name,
         chart.title(),

@@ -41,7 +41,7 @@ public final class QueryDownloads {
           "Use a shorter title.");
     }
     PreparedChart prepared =
-        queries.prepareAny(caller, request, ResultOptions.forFile(request.markIncomplete()));
+        queries.prepareAny(caller, request, ResultOptions.DOWNLOAD);
 
     return files.write(
         "chart",

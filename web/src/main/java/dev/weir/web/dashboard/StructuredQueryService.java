@@ -69,14 +69,15 @@ public final class StructuredQueryService {
     this.fields = fields;
   }
 
-  /** Returns the SQL of a query without running it. */
+  /** Returns the SQL of a query, without the columns and rows that only a chart needs. */
   public CompiledChart compile(Caller caller, StructuredQueryRequest request) {
-    return CompiledChart.of(compiled(prepare(caller, request, options(request))));
+    return CompiledChart.of(compiled(prepare(caller, request, ResultOptions.PLAIN)));
   }
 
   /** Runs a query. */
   public EncodedRows run(Caller caller, StructuredQueryRequest request) {
-    PreparedChart prepared = prepareAny(caller, request, options(request));
+    ResultOptions options = ResultOptions.forDisplay(request == null ? null : request.chartType());
+    PreparedChart prepared = prepareAny(caller, request, options);
     return ChartRunner.run(
         gateway, prepared, request.query() != null && request.query().totals() != null);
   }
@@ -236,17 +237,6 @@ public final class StructuredQueryService {
     return Objects.requireNonNull(prepared.structured()).compiled();
   }
 
-  private static ResultOptions options(@Nullable StructuredQueryRequest request) {
-    return request == null
-        ? ResultOptions.PLAIN
-        : new ResultOptions(
-            false,
-            Boolean.TRUE.equals(request.markIncomplete()),
-            ResultOptions.forDisplay(request.chartType()).fillPeriods(),
-            Boolean.TRUE.equals(request.markIncomplete()),
-            null);
-  }
-
   private List<@Nullable String> firstColumn(Caller caller, StructuredQueryRequest request) {
     List<@Nullable String> values = new ArrayList<>();
     read(caller, request).forEach(row -> values.add(JsonRows.text(row.path(0))));
@@ -259,6 +249,7 @@ public final class StructuredQueryService {
 
   private QuerySource source(Caller caller, @Nullable StructuredQueryRequest request) {
     QuerySchema.require(request == null ? null : request.query());
+    ResultOptions.requireMarking(request.markIncomplete());
     if (request.sourceSql() == null) {
       return sources.loadReadable(
           caller,

@@ -72,7 +72,7 @@ final class DashboardTools {
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     ChartDataRequest page =
         new ChartDataRequest(
-            filters(call), now.toInstant().toString(), null, null, List.of(), null, true);
+            filters(call), now.toInstant().toString(), null, null, List.of());
     ReportCharts charts =
         dashboards
             .reports()

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax row limit; null for the chart's limit
  * @param crossFilters the marks selected on charts; each filters all charts but its own
  * @param grain replaces the calendar grain of a structured chart; null for the chart's own
- * @param markIncomplete true to append the column {@code _incomplete} to a structured chart with
- *     periods; a file names it {@code incomplete_through}
+ * @param markIncomplete null or true; incomplete periods are always marked
  */
 public record ChartDataRequest(
     @Nullable Map<String, FilterValue> filters,

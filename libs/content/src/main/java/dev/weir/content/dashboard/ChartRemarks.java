@@ -23,14 +23,6 @@ public record ChartRemarks(
   public static final ChartRemarks NONE =
       new ChartRemarks(IgnoredFilters.NONE, List.of(), List.of(), List.of());
 
-  public ChartRemarks withNotice(String notice) {
-    return new ChartRemarks(
-        ignored,
-        Stream.concat(notices.stream(), Stream.of(notice)).toList(),
-        ambiguousTables,
-        joinFilters);
-  }
-
   /** Collects the remarks on a chart whose query has succeeded. */
   public static ChartRemarks of(PreparedChart chart, QueryStatus status) {
     FilterFindings findings = chart.findings(status);

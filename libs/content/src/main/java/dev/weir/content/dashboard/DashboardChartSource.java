@@ -58,7 +58,7 @@ public final class DashboardChartSource implements ChartSource {
             null,
             List.of(),
             view.grain(),
-            view.output() == ReportView.Output.RENDERED);
+            null);
     return charts(caller, dashboard, request, view.output(), view.locale());
   }
 

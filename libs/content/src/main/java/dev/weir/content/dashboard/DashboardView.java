@@ -60,6 +60,7 @@ public final class DashboardView {
     /** Rows that the server itself reads. */
     LOOKUP,
     FILE,
+    DOWNLOAD,
     SELF_CONTAINED
   }
 
@@ -76,6 +77,7 @@ public final class DashboardView {
     this.dashboard = dashboard;
     ChartDataRequest requested = Objects.requireNonNullElse(given, ChartDataRequest.DEFAULTS);
     GrainSwitch.require(requested.grain());
+    ResultOptions.requireMarking(requested.markIncomplete());
     this.zone = effective.zone();
     Instant asOf = ChartQuery.asOf(requested.asOf());
     this.calendar = Calendars.at(effective, asOf == null ? Instant.now() : asOf);
@@ -158,7 +160,12 @@ public final class DashboardView {
   }
 
   /** Like {@link #chart}, with labels in the cells of totals and of "Other". */
-  public PreparedChart chartForFile(String name) {
+  public PreparedChart chartForDownload(String name) {
+    return prepare(dashboard.chart(name), Output.DOWNLOAD);
+  }
+
+  /** Like {@link #chartForDownload}, for the file of a report. */
+  PreparedChart chartForFile(String name) {
     return prepare(dashboard.chart(name), Output.FILE);
   }
 
@@ -223,7 +230,7 @@ public final class DashboardView {
 
   /** Returns the query of a drill-down, with labels in the cells of "Other". */
   public PreparedChart drillForFile(String name, DrillRequest drill) {
-    return drill(name, drill, Output.FILE);
+    return drill(name, drill, Output.DOWNLOAD);
   }
 
   /** Returns the structured query that the marks of a chart refer to. */
@@ -321,13 +328,12 @@ public final class DashboardView {
 
   private ResultOptions options(Chart chart, StructuredQuery query, Output output) {
     return switch (output) {
-      case FILE -> ResultOptions.forFile(request.markIncomplete());
+      case FILE -> ResultOptions.FILE;
+      case DOWNLOAD -> ResultOptions.DOWNLOAD;
       case CONDITION -> ResultOptions.markingComparisons(query);
       case LOOKUP, SELF_CONTAINED -> ResultOptions.PLAIN;
-      case CHART, DRILL ->
-          Boolean.TRUE.equals(request.markIncomplete())
-              ? ResultOptions.forDisplay(output == Output.CHART ? chart.type() : null)
-              : ResultOptions.PLAIN;
+      case CHART -> ResultOptions.forDisplay(chart.type());
+      case DRILL -> ResultOptions.forDisplay(null);
     };
   }
 

@@ -1,5 +1,7 @@
 package dev.weir.content.query;
 
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.query.StructuredQuery;
 import java.util.Set;
@@ -22,10 +24,14 @@ public record ResultOptions(
     boolean fillPeriods,
     boolean markBeginning,
     @Nullable String comparisonNote) {
-  /** The result for API clients, and of the SQL that users see. */
+  /** The result that the server itself reads, and of the SQL that users see. */
   public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
 
-  public static final ResultOptions FILE = forFile(false);
+  /** The file of a report or a notebook cell, which marks periods only in a comparison. */
+  public static final ResultOptions FILE = new ResultOptions(true, false, false, true, null);
+
+  /** The download of a chart. */
+  public static final ResultOptions DOWNLOAD = new ResultOptions(true, true, false, true, null);
 
   private static final Set<ChartType> WITH_AXIS =
       Set.of(ChartType.TIME_SERIES, ChartType.LINE, ChartType.AREA, ChartType.BAR);
@@ -39,9 +45,18 @@ public record ResultOptions(
     return new ResultOptions(labels, markIncomplete, fillPeriods, markBeginning, note);
   }
 
-  /** Returns the options for a file. Marking is optional, because it adds a column. */
-  public static ResultOptions forFile(@Nullable Boolean markIncomplete) {
-    return new ResultOptions(true, Boolean.TRUE.equals(markIncomplete), false, true, null);
+  /**
+   * Checks the field {@code markIncomplete} of a request.
+   *
+   * @throws WeirException BAD_REQUEST if it is false
+   */
+  public static void requireMarking(@Nullable Boolean markIncomplete) {
+    if (Boolean.FALSE.equals(markIncomplete)) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "Incomplete periods are always marked, so 'markIncomplete' cannot be false.",
+          "Delete the field, and skip the columns that follow the measures.");
+    }
   }
 
   /** Returns the options for plain rows that mark the periods that are compared only in part. */
@@ -50,7 +65,7 @@ public record ResultOptions(
   }
 
   /**
-   * Returns the options for a result that Weir draws.
+   * Returns the options for the rows of a chart.
    *
    * @param type null if unknown
    */

@@ -36,6 +36,6 @@ public record DashboardPdfRequest(
         null,
         Objects.requireNonNullElse(crossFilters, List.of()),
         grain,
-        true);
+        null);
   }
 }

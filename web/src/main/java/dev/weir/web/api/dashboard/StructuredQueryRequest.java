@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax row limit; null for 10,000, or for all rows in a file
  * @param calendar replaces these fields of the warehouse's calendar
  * @param sourceSql a SELECT whose result is the source; the query's {@code table} is then its alias
- * @param markIncomplete whether a query by period returns the column {@code _incomplete}
+ * @param markIncomplete null or true; incomplete periods are always marked
  * @param chartType the type of the chart; one with a time axis gets rows for empty periods
  */
 public record StructuredQueryRequest(

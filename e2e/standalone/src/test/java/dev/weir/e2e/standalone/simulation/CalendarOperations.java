@@ -61,9 +61,7 @@ final class CalendarOperations {
     Response response =
         user.post(
             "dashboards/" + slug + "/charts/" + Content.PART + "/data",
-            switched
-                ? Map.of("markIncomplete", true, "grain", grain)
-                : Map.of("markIncomplete", true));
+            switched ? Map.of("grain", grain) : Map.of());
 
     world.admin.delete("dashboards/" + slug).require();
     world.admin.delete("models/" + slug).require();
