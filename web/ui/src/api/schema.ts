@@ -297,11 +297,20 @@ export interface CommentResponse {
   deletable: boolean;
 }
 
+export interface ComparedRange {
+  first: string;
+  last: string;
+  earlierFirst: string;
+  earlierLast: string;
+  notice: string;
+}
+
 export interface CompiledChart {
   sql?: string | null;
   formats: ColumnFormats;
   titles: Record<string, string>;
   notices: string[];
+  comparedRanges: ComparedRange[];
   additive: string[];
   problem?: string | null;
 }
@@ -1991,6 +2000,7 @@ export interface RowsResponse {
   ignoredFilters?: string[] | null;
   ignoredCrossFilters?: string[] | null;
   notices?: string[] | null;
+  comparedRanges?: ComparedRange[] | null;
   ambiguousTables?: string[] | null;
   joinFilters?: string[] | null;
 }

@@ -1,4 +1,4 @@
-import type { MarkColumn } from '../../api/schema.ts';
+import type { ComparedRange, MarkColumn } from '../../api/schema.ts';
 import type { ChartSpec, NumberFormatSpec, ResultColumn } from '../../api/types.ts';
 import {
   dataTime,
@@ -46,6 +46,8 @@ export type RenderSpec = ChartSpec & {
   titles?: Titles | undefined;
   /** Caveats of the query, which are shown with the chart's own notices. */
   notices?: string[] | undefined;
+  /** The date ranges that the query compares, each with its entry in `notices`. */
+  comparedRanges?: ComparedRange[] | undefined;
   calendar?: Calendar | undefined;
   /** The result columns whose values add up over rows. */
   additive?: string[] | undefined;

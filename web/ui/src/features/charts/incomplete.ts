@@ -1,6 +1,6 @@
 import { dataTime, dayRange, toTime, typeKind } from '../../ui/format.ts';
 import { addPeriods, DAY } from '../../ui/periods.ts';
-import { labelOf, type ResultData, timeAt } from './data.ts';
+import { labelOf, type RenderSpec, type ResultData, timeAt } from './data.ts';
 
 /** The last column of a result: null, or for an incomplete period the last day that it covers. */
 const MARKER_COLUMN = '_incomplete';
@@ -94,16 +94,11 @@ export function coveredLabel(data: ResultData, row: unknown[], at: number): stri
   return days ? dayRange(...days) : tooltipLabel(data, row, at);
 }
 
-/** The notice of the server about a compared range of days, written before it has read the data. */
-const COMPARED_RANGES =
-  /^Compares ([\d-]{10}) to ([\d-]{10}) with ([\d-]{10}) to ([\d-]{10}), or equal parts if the data ends earlier\.$/;
-
-/** Marks the range instead of a column if the notices report a compared range, whose result has no periods. */
-export function withComparedRange(notices: string[], data: ResultData): ResultData {
+/** Marks the range instead of a column if the chart compares a range, whose result has no periods. */
+export function withComparedRange({ comparedRanges }: RenderSpec, data: ResultData): ResultData {
   const { incomplete, ...rest } = data;
   const [rangeThrough] = incomplete?.lastDays.values() ?? [];
-  const comparesRange = notices.some((notice) => notice.endsWith('or equal parts if the data ends earlier.'));
-  return comparesRange && rangeThrough !== undefined ? { ...rest, rangeThrough } : data;
+  return comparedRanges?.length && rangeThrough !== undefined ? { ...rest, rangeThrough } : data;
 }
 
 const dayOfMonth = (time: number) => new Date(time).getUTCDate();
@@ -120,10 +115,14 @@ function earlierDay(day: number, first: number, last: number, earlierFirst: numb
 }
 
 /** Returns a chart's notices, in which a comparison of ranges names only the earlier days that were read. */
-export function rangeNotices(notices: string[], { rangeThrough }: ResultData): string[] {
-  const narrowed = notices.map((notice) => {
-    const days = COMPARED_RANGES.exec(notice)?.slice(1).map(toTime);
-    const [first, last, from, to] = days ?? [];
+export function rangeNotices(chart: RenderSpec, { rangeThrough }: ResultData): string[] {
+  const byNotice = new Map(chart.comparedRanges?.map((range) => [range.notice, range]));
+  const narrowed = (chart.notices ?? []).map((notice) => {
+    const range = byNotice.get(notice);
+    if (!range || !DATE.test(range.first)) return notice;
+    const [first, last, from, to] = [range.first, range.last, range.earlierFirst, range.earlierLast].map(
+      toTime,
+    );
     if (first == null || last == null || from == null || to == null) return notice;
     const until = rangeThrough === undefined ? to : earlierDay(rangeThrough, first, last, from);
     return `The earlier range is ${dayRange(from, until)}.`;

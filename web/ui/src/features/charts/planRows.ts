@@ -33,7 +33,7 @@ export interface PlanState {
 
 /** Starts a plan. Only tables show the rows with totals, which would count the other rows twice in a chart. */
 export function initialState(chart: RenderSpec, result: ResultData): PlanState {
-  const data = withColumnLabels(chart, withComparedRange(chart.notices ?? [], withGroupLabels(result)));
+  const data = withColumnLabels(chart, withComparedRange(chart, withGroupLabels(result)));
   const spec = withFormats(chart, data);
   const showsTotals = spec.type === 'Table' || spec.type === 'PivotTable';
   const rows = data.rows.map((cells, source) => ({ cells, source }));
@@ -42,10 +42,7 @@ export function initialState(chart: RenderSpec, result: ResultData): PlanState {
     data,
     e: encoded(spec, data),
     rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
-    notices: [
-      ...rangeNotices(chart.notices ?? [], data),
-      ...beginningNotices(data, spec.type === 'BigNumber'),
-    ],
+    notices: [...rangeNotices(chart, data), ...beginningNotices(data, spec.type === 'BigNumber')],
   };
 }
 

@@ -148,6 +148,12 @@ describe('an incomplete period', () => {
     expect(stateOf('BigNumber', 2).notices).toEqual([]);
   });
 
+  function comparing(ranges: string) {
+    const [first = '', last = '', earlierFirst = '', earlierLast = ''] = ranges.split(/ to | with /);
+    const notice = 'Any wording.';
+    return { notices: [notice], comparedRanges: [{ first, last, earlierFirst, earlierLast, notice }] };
+  }
+
   it.each([
     ['1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30', undefined, '1998-04-30'],
     ['1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30', '1998-05-06', '1998-04-06'],
@@ -155,10 +161,10 @@ describe('an incomplete period', () => {
     ['1998-04-01 to 1998-06-30 with 1998-01-01 to 1998-03-31', '1998-04-30', '1998-01-31'],
     ['1998-03-02 to 1998-03-11 with 1998-02-20 to 1998-03-01', '1998-03-04', '1998-02-22'],
   ])('should narrow %s to the days that were read, through %s', (ranges, through, last) => {
-    const notice = `Compares ${ranges}, or equal parts if the data ends earlier.`;
+    const spec = chart('Table', {}, comparing(ranges));
     const data = { ...result({}, []), ...(through && { rangeThrough: Date.parse(through) }) };
     const read = dayRange(Date.parse(ranges.slice(30, 40)), Date.parse(last));
-    expect(rangeNotices([notice], data)[0]).toBe(`The earlier range is ${read}.`);
+    expect(rangeNotices(spec, data)[0]).toBe(`The earlier range is ${read}.`);
   });
 
   it('should not take a date measure for the period of a compared range', () => {
@@ -168,9 +174,7 @@ describe('an incomplete period', () => {
       {},
       {
         ...query({ dimensions: [], measures: [revenue, previous, latest] }),
-        notices: [
-          'Compares 1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30, or equal parts if the data ends earlier.',
-        ],
+        ...comparing('1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30'),
       },
     );
     const data = result(

@@ -281,10 +281,12 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
 /** Adds the notices of a result and of a click, which depend on the dashboard's filters. */
 function useNotices(chart: RenderSpec, data: ChartData | undefined, ofClick: string | undefined): RenderSpec {
   const notices = data?.notices;
+  const comparedRanges = data?.comparedRanges ?? undefined;
   return useMemo(() => {
     const added = [...(notices ?? []), ...(ofClick ? [ofClick] : [])];
-    return added.length > 0 ? { ...chart, notices: [...(chart.notices ?? []), ...added] } : chart;
-  }, [chart, notices, ofClick]);
+    if (added.length === 0) return chart;
+    return { ...chart, notices: [...(chart.notices ?? []), ...added], comparedRanges };
+  }, [chart, notices, comparedRanges, ofClick]);
 }
 
 /** Shows a thin progress bar over the previous result if a refresh is slow. */

@@ -6,6 +6,7 @@ import dev.weir.cli.output.ProgressFormatter;
 import dev.weir.cli.output.Terminal;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
+import dev.weir.contracts.error.WarningCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.LocalFiles;
 import dev.weir.contracts.files.SkippedFiles;
@@ -135,9 +136,11 @@ final class LoadCommand implements Callable<Integer> {
           report);
     }
     notes.lines().forEach(note -> System.out.println("  Warning: " + note));
-    for (JsonNode warning : status.path("warnings")) {
-      if (!notes.contains(warning.asText())) {
-        System.out.println("  Warning: " + warning.asText());
+    JsonNode warnings = status.path("warnings");
+    for (int i = 0; i < warnings.size(); i++) {
+      // The warnings about the input files repeat the notes, but only up to their limit.
+      if (!status.path("warningCodes").path(i).asText().equals(WarningCode.INPUT_FILE.name())) {
+        System.out.println("  Warning: " + warnings.get(i).asText());
       }
     }
   }

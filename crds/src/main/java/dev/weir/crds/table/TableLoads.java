@@ -1,8 +1,8 @@
 package dev.weir.crds.table;
 
-import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.upload.RemovedFileOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,13 +66,17 @@ public final class TableLoads {
   }
 
   /**
-   * Returns only the warnings that belong to the given load sources. This discards outdated
-   * warnings after a table was dropped and created again.
+   * Returns the warnings of an earlier status, or none if the table no longer has its loads,
+   * because it was dropped and created again.
+   *
+   * @param loaded the sources that the table records as loaded
    */
-  public static List<String> warningsOf(List<String> warnings, List<String> sources) {
-    return warnings.stream()
-        .filter(warning -> sources.stream().anyMatch(source -> warning.startsWith(prefix(source))))
-        // Earlier releases stored warnings that quote values.
+  public static List<String> warningsOf(TableStatus before, List<String> loaded) {
+    if (!loaded.containsAll(before.loaded())) {
+      return List.of();
+    }
+    // Releases before 0.2.0 stored warnings that quote values.
+    return before.warnings().stream()
         .map(warning -> warning.replaceFirst("(?s)(: .*?)['\"].*", "$1…"))
         .toList();
   }

@@ -1,6 +1,5 @@
 package dev.weir.crds.yaml;
 
-import dev.weir.crds.validation.RemovedOptionRules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import dev.weir.crds.WeirResource;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
+import dev.weir.crds.validation.RemovedOptionRules;
 import dev.weir.crds.validation.ResourceValidator;
 import dev.weir.crds.validation.Suggestion;
 import java.util.ArrayList;

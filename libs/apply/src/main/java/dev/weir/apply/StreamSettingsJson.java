@@ -1,10 +1,10 @@
 package dev.weir.apply;
 
-import dev.weir.contracts.upload.RemovedFileOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.crds.stream.BucketSource;
 import dev.weir.crds.stream.KafkaOAuth;
 import dev.weir.crds.stream.KafkaSource;
@@ -123,7 +123,8 @@ final class StreamSettingsJson {
     if (bucket.glob() != null) {
       to.put("glob", bucket.glob());
     }
-    RemovedFileOption.migrate(bucket.options()).forEach((name, value) -> to.withObjectProperty("options").put(name, value));
+    RemovedFileOption.migrate(bucket.options())
+        .forEach((name, value) -> to.withObjectProperty("options").put(name, value));
     if (bucket.format() != null) {
       to.withObjectProperty("options")
           .put("format", bucket.format().name().toLowerCase(Locale.ROOT));

@@ -150,16 +150,15 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         at.path("bytes").asLong(),
         at.path("files").asInt(),
         loaded(at),
-        warnings(resource, stored),
+        warnings(resource, at),
         null,
         DynamicTablePlan.status(at));
   }
 
   /** Returns the warnings of earlier loads. They are stored only in the resource status. */
-  private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
+  private static List<String> warnings(Table resource, JsonNode stored) {
     TableStatus before = resource.getStatus();
-    List<String> warnings = before == null ? List.of() : before.warnings();
-    return stored == null ? warnings : TableLoads.warningsOf(warnings, loaded(stored));
+    return before == null ? List.of() : TableLoads.warningsOf(before, loaded(stored));
   }
 
   /**

@@ -1,7 +1,5 @@
 package dev.weir.operator.admission;
 
-import dev.weir.crds.validation.Problem;
-import dev.weir.crds.validation.RemovedOptionRules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.apply.status.ApplyResult;
 import dev.weir.crds.WeirResource;
@@ -9,6 +7,8 @@ import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.RemovedOptionRules;
 import dev.weir.crds.validation.ResourceValidator;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Team;

@@ -5,10 +5,6 @@ import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.query.ResultColumn;
-import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.json.InternalJson;
-import dev.weir.content.query.CompiledQuery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,10 +19,14 @@ import dev.weir.content.dashboard.IgnoredFilters;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.Mark;
 import dev.weir.contracts.filter.FilterFinding;
 import dev.weir.contracts.filter.FilterFinding.Topic;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.database.content.Authorship;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
@@ -519,11 +519,15 @@ class ConvertedChartsIT {
   private static String withoutMarkers(QueryHandle query) {
     List<String> names = query.status().columns().stream().map(ResultColumn::name).toList();
     int marker = names.indexOf(CompiledQuery.INCOMPLETE);
-    return InternalJson.readTree(JsonMappers.STRICT, json(query))
-        .valueStream()
-        .map(row -> row.valueStream().limit(marker < 0 ? names.size() : marker).toList())
-        .toList()
-        .toString();
+    if (marker < 0) {
+      return json(query);
+    }
+    return InternalJson.write(
+        JsonMappers.STRICT,
+        InternalJson.readTree(JsonMappers.STRICT, json(query))
+            .valueStream()
+            .map(row -> row.valueStream().limit(marker).toList())
+            .toList());
   }
 
   private static Result run(

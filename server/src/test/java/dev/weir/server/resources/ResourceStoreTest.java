@@ -2,10 +2,10 @@ package dev.weir.server.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.crds.connection.Connection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.crds.connection.Connection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

@@ -40,8 +40,7 @@ public final class QueryDownloads {
           "'title' has more than " + TITLE_MAX + " characters.",
           "Use a shorter title.");
     }
-    PreparedChart prepared =
-        queries.prepareAny(caller, request, ResultOptions.DOWNLOAD);
+    PreparedChart prepared = queries.prepareAny(caller, request, ResultOptions.DOWNLOAD);
 
     return files.write(
         "chart",

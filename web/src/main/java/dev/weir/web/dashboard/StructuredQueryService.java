@@ -221,7 +221,7 @@ public final class StructuredQueryService {
               compiled.notices(),
               compiled.additive(),
               compiled.joins(),
-              compiled.comparesEqualParts());
+              compiled.comparedRanges());
     }
     return prepared(
         request(caller, request, compiled.sql(), calendar),

@@ -71,8 +71,7 @@ final class DashboardTools {
     LoadedDashboard dashboard = stored ? load(call) : parseDraft(call);
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     ChartDataRequest page =
-        new ChartDataRequest(
-            filters(call), now.toInstant().toString(), null, null, List.of());
+        new ChartDataRequest(filters(call), now.toInstant().toString(), null, null, List.of());
     ReportCharts charts =
         dashboards
             .reports()

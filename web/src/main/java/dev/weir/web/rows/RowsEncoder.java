@@ -84,6 +84,7 @@ public final class RowsEncoder {
       writeUnlessEmpty(json, "ignoredFilters", remarks.ignored().filters());
       writeUnlessEmpty(json, "ignoredCrossFilters", remarks.ignored().crossFilters());
       writeUnlessEmpty(json, "notices", remarks.notices());
+      writeUnlessEmpty(json, "comparedRanges", remarks.comparedRanges());
       writeUnlessEmpty(json, "ambiguousTables", remarks.ambiguousTables());
       writeUnlessEmpty(json, "joinFilters", remarks.joinFilters());
       json.writeEndObject();
@@ -101,7 +102,7 @@ public final class RowsEncoder {
     return new EncodedRows(out.toByteArray(), stats.cacheHit());
   }
 
-  private static void writeUnlessEmpty(JsonGenerator json, String field, List<String> values)
+  private static void writeUnlessEmpty(JsonGenerator json, String field, List<?> values)
       throws IOException {
     if (!values.isEmpty()) {
       json.writeObjectField(field, values);

@@ -206,10 +206,10 @@ class CompiledPeriodsTest {
     assertThat(
             QueryCompiler.compile(
                     query("", calculated("Change"), open), SOURCE, QueryCalendar.iso(today))
-                .notices())
+                .comparedRanges())
         .singleElement()
-        .asString()
-        .startsWith("Compares 2026-11-01 to 2026-11-06 with 2026-10-26 to 2026-10-31");
+        .extracting("first", "last", "earlierFirst", "earlierLast")
+        .containsExactly("2026-11-01", "2026-11-06", "2026-10-26", "2026-10-31");
   }
 
   @Test

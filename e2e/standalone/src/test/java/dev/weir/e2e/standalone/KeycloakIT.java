@@ -94,7 +94,10 @@ class KeycloakIT {
 
     // A REST client restarts explicitly.
     String loopback = "{\"redirectUri\": \"http://127.0.0.1:7499/callback\"}";
-    assertThat(browser.call("POST", uri("/api/v1/oidc/authorizations?restartable=false"), loopback).body())
+    assertThat(
+            browser
+                .call("POST", uri("/api/v1/oidc/authorizations?restartable=false"), loopback)
+                .body())
         .contains("scope=openid")
         .doesNotContain("profile");
 

@@ -1,9 +1,9 @@
 package dev.weir.engine.load;
 
-import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.upload.FileOption;
+import dev.weir.contracts.upload.RemovedFileOption;
 import dev.weir.engine.write.table.NearestName;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,6 +1,7 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.access.GuestDisclosure;
+import dev.weir.content.query.CompiledQuery.ComparedRange;
 import dev.weir.contracts.filter.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryStatus;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * The notices that accompany the rows of a chart.
  *
  * @param notices caveats of the query and of its filters
+ * @param comparedRanges the date ranges that some of the notices describe
  * @param ambiguousTables the tables whose filters have a notice until the author chooses; empty for
  *     guests
  * @param joinFilters names of the filters that did more than restrict their table
@@ -18,10 +20,11 @@ import java.util.stream.Stream;
 public record ChartRemarks(
     IgnoredFilters ignored,
     List<String> notices,
+    List<ComparedRange> comparedRanges,
     List<String> ambiguousTables,
     List<String> joinFilters) {
   public static final ChartRemarks NONE =
-      new ChartRemarks(IgnoredFilters.NONE, List.of(), List.of(), List.of());
+      new ChartRemarks(IgnoredFilters.NONE, List.of(), List.of(), List.of(), List.of());
 
   /** Collects the remarks on a chart whose query has succeeded. */
   public static ChartRemarks of(PreparedChart chart, QueryStatus status) {
@@ -37,6 +40,7 @@ public record ChartRemarks(
                 GuestDisclosure.warnings(chart.request().caller(), status))
             .flatMap(List::stream)
             .toList(),
+        chart.structured() == null ? List.of() : chart.structured().compiled().comparedRanges(),
         findings.all().stream()
             .filter(finding -> !guest && finding.notice().isPresent())
             .map(FilterFinding::table)

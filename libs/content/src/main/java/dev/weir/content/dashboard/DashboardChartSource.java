@@ -52,13 +52,7 @@ public final class DashboardChartSource implements ChartSource {
                     name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
     ChartDataRequest request =
         new ChartDataRequest(
-            requested,
-            asOf.toInstant().toString(),
-            null,
-            null,
-            List.of(),
-            view.grain(),
-            null);
+            requested, asOf.toInstant().toString(), null, null, List.of(), view.grain(), null);
     return charts(caller, dashboard, request, view.output(), view.locale());
   }
 

@@ -33,6 +33,7 @@ public final class RenderedChart {
     json.set("formats", JSON.valueToTree(compiled.formats()));
     json.set("titles", JSON.valueToTree(compiled.titles()));
     json.set("notices", JSON.valueToTree(compiled.notices()));
+    json.set("comparedRanges", JSON.valueToTree(compiled.comparedRanges()));
     return json.set("additive", JSON.valueToTree(compiled.additive()));
   }
 

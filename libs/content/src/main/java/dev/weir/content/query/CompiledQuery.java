@@ -17,7 +17,7 @@ import java.util.Map;
  * @param additive the result columns that are plain sums or counts, so that the value under a
  *     filter is a part of the value without it
  * @param joins the joins of the model that the statement uses
- * @param comparesEqualParts whether the query has a comparison, and a period or range to compare
+ * @param comparedRanges the date ranges that a query without periods compares
  */
 public record CompiledQuery(
     String sql,
@@ -26,7 +26,17 @@ public record CompiledQuery(
     List<String> notices,
     List<String> additive,
     List<ModelJoin> joins,
-    boolean comparesEqualParts) {
+    List<ComparedRange> comparedRanges) {
+
+  /**
+   * A date range and the earlier range that it is compared with. The bounds are inclusive ISO
+   * dates, or timestamps with an exclusive end if the range does not consist of whole days.
+   *
+   * @param notice the notice that describes the ranges, which a client may replace with its own
+   */
+  public record ComparedRange(
+      String first, String last, String earlierFirst, String earlierLast, String notice) {}
+
   /**
    * The result column with one character for each dimension: {@code v} for a value, which may be
    * NULL, {@code o} for "Other" and {@code t} for a total.

@@ -89,7 +89,7 @@ public final class QueryCompiler {
         QueryNotices.list(query, terms, fields, options),
         QueryPresentation.additive(query, source),
         fields.usedJoins(),
-        comparesPeriods(query) && terms.axis() != null);
+        QueryNotices.listComparedRanges(query, terms.axis()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.weir.content.query;
 
+import dev.weir.content.query.CompiledQuery.ComparedRange;
 import dev.weir.crds.query.Calculation;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.StructuredQuery;
@@ -7,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Words the caveats of a query that is valid but may be misread. Pure functions. */
 final class QueryNotices {
@@ -44,10 +46,7 @@ final class QueryNotices {
 
   private static void addLookBack(
       List<String> notices, StructuredQuery query, TimeAxis axis, SourceSql fields) {
-    if (axis.isRange()) {
-      QueryRules.listComparedPeriods(query)
-          .forEach(periods -> notices.add(comparedRange(axis.range(), periods)));
-    }
+    listComparedRanges(query, axis).forEach(range -> notices.add(range.notice()));
     for (QueryFilter filter : query.fieldFilters()) {
       if (CalendarFields.restrictsTime(filter, axis, fields)) {
         notices.add(
@@ -62,17 +61,33 @@ final class QueryNotices {
     }
   }
 
-  /** The web UI's {@code rangeNotices} parses this sentence, so change both together. */
-  private static String comparedRange(TimeRange range, int periods) {
-    LocalDateTime start = range.start().minus(range.length() * periods, range.unit());
-    LocalDateTime end = start.plus(range.length(), range.unit());
-    return "Compares %s with %s, or equal parts if the data ends earlier."
-        .formatted(describe(range), describe(new TimeRange(start, end)));
+  /** Lists the compared date ranges; empty if the query groups by period instead. */
+  static List<ComparedRange> listComparedRanges(StructuredQuery query, @Nullable TimeAxis axis) {
+    return axis == null || !axis.isRange()
+        ? List.of()
+        : QueryRules.listComparedPeriods(query).stream()
+            .map(periods -> comparedRange(axis.range(), periods))
+            .toList();
   }
 
-  private static String describe(TimeRange range) {
+  private static ComparedRange comparedRange(TimeRange range, int periods) {
+    LocalDateTime start = range.start().minus(range.length() * periods, range.unit());
+    TimeRange earlier = new TimeRange(start, start.plus(range.length(), range.unit()));
+    String notice =
+        "Compares %s to %s with %s to %s, or equal parts if the data ends earlier."
+            .formatted(first(range), last(range), first(earlier), last(earlier));
+    return new ComparedRange(first(range), last(range), first(earlier), last(earlier), notice);
+  }
+
+  private static String first(TimeRange range) {
     return range.unit() == ChronoUnit.SECONDS
-        ? range.start() + " to " + range.end()
-        : range.start().toLocalDate() + " to " + range.end().toLocalDate().minusDays(1);
+        ? range.start().toString()
+        : range.start().toLocalDate().toString();
+  }
+
+  private static String last(TimeRange range) {
+    return range.unit() == ChronoUnit.SECONDS
+        ? range.end().toString()
+        : range.end().toLocalDate().minusDays(1).toString();
   }
 }

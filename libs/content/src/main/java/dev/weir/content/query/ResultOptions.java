@@ -1,7 +1,7 @@
 package dev.weir.content.query;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.query.StructuredQuery;
 import java.util.Set;

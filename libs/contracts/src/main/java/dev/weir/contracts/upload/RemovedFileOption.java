@@ -36,7 +36,8 @@ public enum RemovedFileOption {
         (name, value) ->
             find(name)
                 .ifPresentOrElse(
-                    old -> options.put(old.successor.name(FileOption.Tool.REST), old.convert(value)),
+                    old ->
+                        options.put(old.successor.name(FileOption.Tool.REST), old.convert(value)),
                     () -> options.put(name, value)));
     return options;
   }

@@ -1,6 +1,7 @@
 package dev.weir.web.api.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weir.content.query.CompiledQuery.ComparedRange;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoredCrossFilters the charts whose cross-filters did not apply to this chart, or applied
  *     only in part; omitted if there are none
  * @param notices caveats to show with the chart; omitted if there are none
+ * @param comparedRanges the date ranges that the chart compares; omitted if there are none
  * @param ambiguousTables the filtered tables that need an entry in the chart's {@code filterJoins};
  *     omitted if there are none
  * @param joinFilters the filters that restricted a join's rows or only some roles of a table, so
@@ -41,5 +43,6 @@ public record RowsResponse(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredFilters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredCrossFilters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> notices,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ComparedRange> comparedRanges,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ambiguousTables,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> joinFilters) {}

@@ -1,7 +1,5 @@
 package dev.weir.web.server.error;
 
-import dev.weir.web.api.report.ChartValuesRequest;
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -12,6 +10,8 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.web.api.report.ChartValuesRequest;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -53,9 +53,7 @@ final class StreamRecords {
   }
 
   List<StreamDefinition> list() {
-    return records.list(DEFINITION).stream()
-        .map(StreamRecords::readDefinition)
-        .toList();
+    return records.list(DEFINITION).stream().map(StreamRecords::readDefinition).toList();
   }
 
   Optional<StreamDefinition> find(String name) {

@@ -1,12 +1,12 @@
 package dev.weir.engine.stream.source;
 
-import dev.weir.contracts.upload.RemovedFileOption;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.upload.RemovedFileOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

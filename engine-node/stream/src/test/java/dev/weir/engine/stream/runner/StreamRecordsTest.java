@@ -2,8 +2,8 @@ package dev.weir.engine.stream.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.bucket.BucketCopy;
+import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.source.BucketSettings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
