@@ -170,6 +170,19 @@ class WebhookIT {
     assertThat(web.writes()).isEmpty();
     assertThat(operator.admissions("Dashboard", "refused")).isPositive();
 
+    // A removed load option is refused with its upgrade step
+    String table =
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Table
+        metadata: { name: orders }
+        spec:
+          warehouseRef: { name: local }
+          columns: [{ name: id, type: BIGINT }]
+          load: [{ source: "bucket:orders.csv", options: { rejects: report } }]
+        """;
+    assertThat(denial(Serialization.unmarshal(table, Table.class))).contains("onError=report");
+
     // A Backup is checked against its schedule and its Warehouse
     String backup =
         """

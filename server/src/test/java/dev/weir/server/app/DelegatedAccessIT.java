@@ -67,7 +67,7 @@ class DelegatedAccessIT {
     assertThat(ok(access.admin.get(path + "/run")).toString())
         .contains("\"principal\":\"escalating\"");
 
-    access.put(access.admin, "Notebook", "#", grant);
+    access.put(access.admin, "Notebook", "#", "\"visibility\": \"Everyone\", " + grant);
     assertThat(access.runNotebook("#").at("/error/message").asText())
         .contains("may no longer edit");
     assertThat(access.user.fail("DELETE FROM escalating").path("code").asText())

@@ -249,6 +249,7 @@ class SubscriptionIT {
         "Dashboard",
         "#",
         """
+        "visibility": "Everyone",
         "charts": [{"name": "pay", "type": "Table", "structuredQuery": {
           "table": "#", "dimensions": [{"field": "person"}], "totals": {},
           "measures": [{"aggregate": "Sum", "field": "pay", "name": "pay"}]}}]""");
