@@ -18,17 +18,13 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The claim of one resource on one object, during one reconciliation. A warehouse of an earlier
- * release stores no owners, so there the senior claimant owns the object. Not thread-safe.
- */
+/** The claim of one resource on one object, during one reconciliation. Not thread-safe. */
 final class Claim {
   static final String OWNERS = "/api/v1/owners";
 
   private final Actor actor;
   private final WeirResource<?, ?> resource;
   private final ResourceLookup lookup;
-  private final boolean storable;
   private Ownership record;
   private boolean retainRecord;
 
@@ -42,9 +38,7 @@ final class Claim {
     this.resource = resource;
     this.lookup = lookup;
     this.record = Ownership.none(ManagedKind.find(resource.getKind()).orElseThrow(), object);
-    Optional<Ownership> stored = load();
-    this.storable = stored.isPresent();
-    this.record = stored.orElse(record);
+    this.record = load();
   }
 
   /** Describes the other resource that owns the object, if there is one. Writes nothing. */
@@ -157,11 +151,9 @@ final class Claim {
 
   /** Searches for the object, which no longer has its name. */
   MissingObject locate(String objectId) {
-    return storable
-        ? JsonMappers.LENIENT.convertValue(
-            actor.api().get(path("/location") + "&id=" + RestClient.encode(objectId)),
-            MissingObject.class)
-        : MissingObject.UNKNOWN;
+    return JsonMappers.LENIENT.convertValue(
+        actor.api().get(path("/location") + "&id=" + RestClient.encode(objectId)),
+        MissingObject.class);
   }
 
   void restoreFromTrash() {
@@ -170,9 +162,9 @@ final class Claim {
 
   /** Changes the record, unless its owner has changed since it was read. */
   private void update(UnaryOperator<Ownership> change) {
-    if (storable && !change.apply(record).equals(record)) {
+    if (!change.apply(record).equals(record)) {
       // The version is outdated after an earlier update, and after a statement on the object.
-      Ownership current = load().orElse(record);
+      Ownership current = load();
       if (current.version() != 0 && !current.owner().equals(record.owner())) {
         throw new WeirException(
             ErrorCode.COMMIT_CONFLICT,
@@ -213,11 +205,8 @@ final class Claim {
         : resource.getKind() + " " + owner;
   }
 
-  private Optional<Ownership> load() {
-    return actor
-        .admin()
-        .find(path(""))
-        .map(found -> JsonMappers.LENIENT.convertValue(found, Ownership.class));
+  private Ownership load() {
+    return JsonMappers.LENIENT.convertValue(actor.admin().get(path("")), Ownership.class);
   }
 
   private String path(String action) {

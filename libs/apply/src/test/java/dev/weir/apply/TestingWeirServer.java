@@ -9,6 +9,9 @@ import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.owner.MissingObject;
+import dev.weir.contracts.owner.Ownership;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -91,8 +94,7 @@ final class TestingWeirServer implements AutoCloseable {
       return;
     }
     if (path.startsWith(Claim.OWNERS)) {
-      // Like a warehouse of a release that records no owners.
-      respond(exchange, 404, null);
+      serveOwners(exchange, path.substring(Claim.OWNERS.length()));
       return;
     }
     boolean check = method.equals("POST") && path.endsWith("/check");
@@ -124,6 +126,19 @@ final class TestingWeirServer implements AutoCloseable {
       respond(exchange, 200, stored.get(path));
     } else {
       respond(exchange, new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "nothing at " + path));
+    }
+  }
+
+  /** Stores no record, so the senior claimant owns each object. */
+  private static void serveOwners(HttpExchange exchange, String path) throws IOException {
+    if (path.matches("/[A-Z_]+")) {
+      String object = exchange.getRequestURI().getQuery().substring("object=".length());
+      ManagedKind kind = ManagedKind.valueOf(path.substring(1));
+      respond(exchange, 200, JSON.valueToTree(Ownership.none(kind, object)));
+    } else if (path.endsWith("/location")) {
+      respond(exchange, 200, JSON.valueToTree(MissingObject.UNKNOWN));
+    } else {
+      respond(exchange, path.isEmpty() ? 204 : 404, null);
     }
   }
 

@@ -27,6 +27,13 @@ final class TestingStreamWeb implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/api/v1/queries", this::handle);
     server.createContext("/api/v1/owners/STREAM/revisions", this::reportActivity);
+    server.createContext(
+        TestingOwners.PATH,
+        exchange -> {
+          try (exchange) {
+            TestingOwners.serve(exchange);
+          }
+        });
     server.start();
   }
 

@@ -139,6 +139,8 @@ public final class TestingWeb implements AutoCloseable {
         respond(exchange, 503, error("UNAVAILABLE", "starting"));
       } else if (!token.equals(team.map(TeamToken::adminToken).orElse(bearer))) {
         respond(exchange, 401, error("UNAUTHENTICATED", "who are you"));
+      } else if (TestingOwners.covers(path)) {
+        TestingOwners.serve(exchange);
       } else {
         serve(exchange, path, body);
       }
