@@ -53,8 +53,15 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the JARs reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <quarkus.version>3.33.2</quarkus.version>
-    <arrow.version>19.0.0</arrow.version>
+    <quarkus.version>3.36.1</quarkus.version>
+    <!-- Quarkus 3 needs Vert.x 4, which needs Netty 4.1. gRPC 1.83 and later need Netty 4.2. -->
+    <vertx.version>4.5.38</vertx.version>
+    <netty.version>4.1.142.Final</netty.version>
+    <grpc.version>1.82.4</grpc.version>
+    <arrow.version>20.0.0</arrow.version>
+    <flyway.version>13.15.0</flyway.version>
+    <!-- Later versions open connections on the caller's thread, without a timeout. H2Instance relies on the pool's own thread. -->
+    <agroal.version>3.0.1</agroal.version>
     <parquet.version>1.18.2</parquet.version>
     <duckdb.version>2.0.1.0</duckdb.version>
     <ratis.version>3.3.0</ratis.version>
@@ -71,12 +78,11 @@
     <s3proxy.version>4.4.0</s3proxy.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.15.0</cel.version>
-    <jib.version>0.28.1</jib.version>
+    <jib.version>0.28.4</jib.version>
     <picocli.version>4.7.7</picocli.version>
     <greenmail.version>2.1.19</greenmail.version>
     <jqwik.version>1.10.1</jqwik.version>
-    <grpc.version>1.79.0</grpc.version>
-    <protoc.version>4.36.2</protoc.version>
+    <protoc.version>4.37.1</protoc.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.54.0</errorprone.version>
@@ -89,7 +95,7 @@
     <!-- Error Prone runs only its error checks; its warnings would add to the compile time. -XepDisableAllChecks compiles
          faster, for ./weir up and quick iterations. -->
     <errorprone.options>-XepDisableAllWarnings</errorprone.options>
-    <!-- Options of the test JVMs. Arrow needs java.nio opened, and gRPC 1.79 breaks Flight's zero-copy reads. The C2 compiler would use 40%
+    <!-- Options of the test JVMs. Arrow needs java.nio opened, and gRPC since 1.79 breaks Flight's zero-copy reads. The C2 compiler would use 40%
          of the CPU time and finish too late for most tests. With the default heap sizes, unproductive garbage collection used another 10%.
          Huge pages (Linux only) and skipping bytecode verification save more; tests that start the packaged product use its own options,
          which verify. By default, each 15% of growth of the code cache causes a full collection, which can pause a busy JVM for seconds. -->
@@ -136,16 +142,43 @@
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
       <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
-      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.0</version></dependency>
+      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.1</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-core</artifactId><version>1.62.0</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-json</artifactId><version>1.5.1</version></dependency>
 
-      <!-- The first import of an artifact takes precedence, so these versions replace those of Quarkus. -->
+      <!-- These versions replace those of Quarkus: a declaration takes precedence over an import, and an import over a later one. -->
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.4.0</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><version>${flyway.version}</version></dependency>
+      <dependency><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>${agroal.version}</version></dependency>
+      <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>${agroal.version}</version></dependency>
+      <!-- After a crash, versions 2.5.250 to 2.6.260 do not complete a commit that was in progress (h2database#4673). -->
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version></dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version>
+        <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions>
+      </dependency>
+      <!-- The version for which oauth2-oidc-sdk is built. -->
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.11</version></dependency>
+      <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.85.0</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.5.0</version></dependency>
+      <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>3.1.1</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>1.69.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-bom</artifactId><version>9.11.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-bom</artifactId><version>${fabric8.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protoc.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
-        <groupId>io.quarkus</groupId>
+        <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>
         <version>${quarkus.version}</version>
         <type>pom</type>
@@ -200,7 +233,7 @@
 
       <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-core</artifactId><version>${arrow.version}</version></dependency>
-      <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><version>${arrow.version}</version></dependency>
+      <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><version>19.0.0</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-c-data</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-vector</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-memory-core</artifactId><version>${arrow.version}</version></dependency>
@@ -219,7 +252,8 @@
       <!-- Older versions send local files to a server that requests them, even if that option is disabled.
            Version 4 rejects certificates that earlier Weir releases accept: those with an IP address only in the common name. -->
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.11</version></dependency>
-      <dependency><groupId>io.trino</groupId><artifactId>trino-jdbc</artifactId><version>476</version></dependency>
+      <dependency><groupId>io.trino</groupId><artifactId>trino-jdbc</artifactId><version>484</version></dependency>
+      <!-- The grammar of the Trino version that Weir deploys. -->
       <dependency><groupId>io.trino</groupId><artifactId>trino-parser</artifactId><version>476</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency>
@@ -295,7 +329,7 @@
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
       <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>1.15.0</version></dependency>
       <!-- Time zone rules. Use a version with the same IANA release as DuckDB. -->
@@ -370,7 +404,7 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>io.quarkus</groupId>
+          <groupId>io.quarkus.platform</groupId>
           <artifactId>quarkus-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
           <extensions>true</extensions>

@@ -34,7 +34,7 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
+      <plugin><groupId>io.quarkus.platform</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
       <plugin>
         <!-- For the acceptance tests. The quarkus packaging builds no JAR by default. -->
         <artifactId>maven-jar-plugin</artifactId>

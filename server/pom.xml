@@ -59,7 +59,7 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
+      <plugin><groupId>io.quarkus.platform</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>

@@ -14,8 +14,6 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId></dependency>
-    <!-- Kafka's LZ4 codec. The Quarkus BOM excludes the unmaintained original from kafka-clients. -->
-    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -38,6 +38,7 @@ shadedGroups:
   com.google.android: Apache-2.0
   com.google.code.gson: Apache-2.0
   com.google.guava: Apache-2.0
+  commons-net: Apache-2.0
   io.dropwizard.metrics: Apache-2.0
   io.netty: Apache-2.0
   org.jctools: Apache-2.0
@@ -51,7 +52,7 @@ packages:
   "@ant-design/icons-svg": { copyright: Copyright (c) 2018-present Ant UED }
   is-mobile: { copyright: Copyright (c) 2013 Julian Gruber }
 
-  at.yawk.lz4:lz4-java:1.10.1: { bundles: [lz4@1.10.0, xxhash] }
+  at.yawk.lz4:lz4-java:1.17.1: { bundles: [lz4@1.12.0, xxhash] }
   com.aayushatharva.brotli4j:native-linux-aarch64:1.23.0: { bundles: [brotli] }
   com.aayushatharva.brotli4j:native-linux-x86_64:1.23.0: { bundles: [brotli] }
   com.aayushatharva.brotli4j:native-osx-aarch64:1.23.0: { bundles: [brotli] }
@@ -60,7 +61,7 @@ packages:
   com.azure:azure-json: { copyright: Copyright (c) Microsoft Corporation, bundles: [jackson] }
   com.azure:azure-xml: { copyright: Copyright (c) Microsoft Corporation, bundles: [aalto-xml] }
   com.fasterxml.jackson.core:jackson-core: { bundles: [fastdoubleparser] }
-  com.github.luben:zstd-jni:1.5.6-10: { copyright: Copyright (c) 2015-present Luben Karavelov, bundles: [libdivsufsort, zstd@1.5.6] }
+  com.github.luben:zstd-jni:1.5.7-17: { copyright: Copyright (c) 2015-present Luben Karavelov, bundles: [libdivsufsort, zstd@1.5.7] }
   com.google.guava:guava: { bundles: [public-suffix-list] }
   com.google.protobuf: { copyright: Copyright 2008 Google Inc. }
   com.google.re2j: { copyright: "Copyright (c) 2009, 2020, 2021 The Go Authors" }
@@ -72,13 +73,13 @@ packages:
   io.netty:netty-codec: { bundles: [jbzip2, jfastlz, libdivsufsort] }
   io.netty:netty-codec-http: { bundles: [utf8-dfa, webbit] }
   io.netty:netty-common: { bundles: [slf4j] }
-  io.netty:netty-tcnative-boringssl-static:2.0.77.Final: { bundles: [apr@1.7.5, boringssl] }
-  io.trino:trino-jdbc:476:
-    bundles: [aircompressor, airlift-units, bzip2, failsafe, fastdoubleparser, guava, jackson, jakarta-annotation-api, joda-time,
-      kotlin-stdlib, libdivsufsort, lz4, okhttp, okio, opentelemetry-okhttp, public-suffix-list, snappy, threetenbp, zstd]
+  io.netty:netty-tcnative-boringssl-static:2.0.86.Final: { bundles: [apr@1.7.6, boringssl] }
+  io.trino:trino-jdbc:484:
+    bundles: [aircompressor, airlift-units, failsafe, fastdoubleparser, guava, jackson, jakarta-annotation-api, joda-time,
+      kotlin-stdlib, okhttp, okio, opentelemetry-okhttp, public-suffix-list, threetenbp]
   jakarta.mail:jakarta.mail-api: { license: EPL-2.0 } # The POM's BSD license is not an alternative.
   org.antlr: { copyright: Copyright (c) 2012-2017 The ANTLR Project }
-  org.apache.arrow:arrow-c-data:19.0.0: { bundles: [] }
+  org.apache.arrow:arrow-c-data:20.0.0: { bundles: [] }
   org.apache.kafka:kafka-clients: { bundles: [opentelemetry-proto, protobuf] }
   org.apache.parquet:parquet-format-structures: { bundles: [thrift] }
   org.apache.pdfbox:pdfbox: { bundles: [liberation-sans] }

@@ -33,18 +33,22 @@ public final class TestingProcess implements QuarkusTestResourceLifecycleManager
       // Set both port properties, because the server calls itself on the port that it was
       // configured with.
       String port = String.valueOf(TestingPorts.findFree());
-      return Map.ofEntries(
-          Map.entry("weir.data", data.toString()),
-          Map.entry("weir.flight.port", "0"),
-          Map.entry("quarkus.http.port", port),
-          Map.entry("quarkus.http.test-port", port),
-          Map.entry("weir.live.sockets-max", String.valueOf(SOCKETS_MAX)),
-          Map.entry("weir.live.sockets-of-user-max", String.valueOf(SOCKETS_OF_USER_MAX)),
-          Map.entry("weir.live.ping-every", "1s"),
-          Map.entry(
-              "weir.mail.server", "smtp://127.0.0.1:" + TestingPorts.findFree() + "?tls=none"),
-          Map.entry("weir.mail.from", "weir@example.com"),
-          Map.entry("weir.webhook.allow", "127.0.0.1"));
+      Map<String, String> settings =
+          Map.ofEntries(
+              Map.entry("weir.data", data.toString()),
+              Map.entry("weir.flight.port", "0"),
+              Map.entry("quarkus.http.port", port),
+              Map.entry("quarkus.http.test-port", port),
+              Map.entry("weir.live.sockets-max", String.valueOf(SOCKETS_MAX)),
+              Map.entry("weir.live.sockets-of-user-max", String.valueOf(SOCKETS_OF_USER_MAX)),
+              Map.entry("weir.live.ping-every", "1s"),
+              Map.entry(
+                  "weir.mail.server", "smtp://127.0.0.1:" + TestingPorts.findFree() + "?tls=none"),
+              Map.entry("weir.mail.from", "weir@example.com"),
+              Map.entry("weir.webhook.allow", "127.0.0.1"));
+      // ServerSettings reads system properties, and Quarkus adds the result only to its own config.
+      settings.forEach(System::setProperty);
+      return settings;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

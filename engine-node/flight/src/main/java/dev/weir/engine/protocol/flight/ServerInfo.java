@@ -91,7 +91,7 @@ final class ServerInfo {
     return limits(supported(names(new SqlInfoBuilder())))
         .withFlightSqlServerName("Weir")
         .withFlightSqlServerVersion(version)
-        .withFlightSqlServerArrowVersion("19.0.0")
+        .withFlightSqlServerArrowVersion("20.0.0")
         .withFlightSqlServerReadOnly(false)
         .withFlightSqlServerSql(true)
         .withFlightSqlServerSubstrait(false)
