@@ -71,13 +71,14 @@ class RemoteCatalogTest {
       assertThat(requests)
           .extracting(headers -> headers.getFirst("Authorization"))
           .containsOnly("Bearer " + TOKEN);
+      // The flags 03 mean a sampled trace with a random ID.
       assertThat(requests)
           .extracting(headers -> headers.getFirst("traceparent"))
           .satisfiesExactly(
               unsampled -> assertThat(unsampled).matches("00-[0-9a-f]{32}-[0-9a-f]{16}-00"),
               sampled ->
                   assertThat(sampled)
-                      .isEqualTo("00-" + query.traceId() + "-" + query.id() + "-01"));
+                      .isEqualTo("00-" + query.traceId() + "-" + query.id() + "-03"));
     } finally {
       meta.stop(0);
     }
