@@ -592,9 +592,9 @@ class PostgresWarningsIT {
   void shouldWarnOfACommonTypeInAMacroThatAViewOfDuckDbsDialectCalls() throws SQLException {
     run(weir, "CREATE TABLE quotes (w DECIMAL(38, 20), n DECIMAL(38, 18))");
     run(postgres, "CREATE MACRO best_quotes() AS TABLE SELECT coalesce(w, n) AS c FROM quotes");
-    run(postgres, "CREATE MACRO either(a, b) AS coalesce(a, b)");
+    run(postgres, "CREATE MACRO quoted(a, b) AS coalesce(a, b)");
     run(weir, "CREATE VIEW over_table_macro AS FROM best_quotes()");
-    run(weir, "CREATE VIEW over_scalar_macro AS SELECT either(w, n) AS c FROM quotes");
+    run(weir, "CREATE VIEW over_scalar_macro AS SELECT quoted(w, n) AS c FROM quotes");
 
     assertThat(warning(weir, "FROM over_table_macro")).contains("may be rounded");
     assertThat(warning(weir, "FROM over_scalar_macro")).contains("may be rounded");
