@@ -25,7 +25,7 @@ describe('a dashboard built in the browser', () => {
     await rendered(page);
     await screenshot(page, 'builder-light');
     await button(page, 'Save chart').click();
-    await page.getByRole('dialog').getByLabel('Title').fill(title);
+    await page.getByRole('dialog').getByLabel('Title', { exact: true }).fill(title);
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
     await allRendered(page);

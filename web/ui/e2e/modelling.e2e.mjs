@@ -92,8 +92,8 @@ describe('charts and models without SQL', () => {
     await previewed(page);
     await checkAccessibility(page, 'builder-filter');
     await button(page, 'Save chart').click();
-    await page.getByRole('dialog').getByLabel('Title').click();
-    await page.getByRole('dialog').getByLabel('Title').fill(`${model} quick`);
+    await page.getByRole('dialog').getByLabel('Title', { exact: true }).click();
+    await page.getByRole('dialog').getByLabel('Title', { exact: true }).fill(`${model} quick`);
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${model}-quick`);
     await allRendered(page);

@@ -176,7 +176,7 @@ describe('reports and scheduled notebooks', () => {
     assert.deepEqual(await downloaded(page, () => reuse('Download as CSV')), ["O'Hare,10"]);
     await reuse('Add to dashboard');
     const add = page.getByRole('dialog', { name: 'Add to dashboard' });
-    await add.getByLabel('Title').fill(`${name} cells`);
+    await add.getByLabel('Title', { exact: true }).fill(`${name} cells`);
     await add.getByText('the current value of $city').waitFor();
     await checkAccessibility(page, 'notebook-add');
     await button(add, 'Add').click();

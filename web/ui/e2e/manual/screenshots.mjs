@@ -261,7 +261,7 @@ const STEPS = {
     await capture(page);
 
     await button(page, 'Save chart').click();
-    await page.getByRole('dialog').getByLabel('Title').fill('Sales');
+    await page.getByRole('dialog').getByLabel('Title', { exact: true }).fill('Sales');
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/sales`);
   },

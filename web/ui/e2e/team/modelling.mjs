@@ -176,7 +176,7 @@ export async function buildDashboard(page, names) {
   );
   await page.getByLabel('Chart title').fill('Partner revenue');
   await button(page, 'Save chart').click();
-  await page.getByRole('dialog').getByLabel('Title').fill(dashboardTitle);
+  await page.getByRole('dialog').getByLabel('Title', { exact: true }).fill(dashboardTitle);
   await button(page, 'Save').click();
   await page.waitForURL(`${url}/d/${dashboard}`);
 
